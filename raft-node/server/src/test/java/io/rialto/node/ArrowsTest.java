@@ -391,7 +391,7 @@ class ArrowsTest {
         .haveNameNotMatching(
             ".*\\.(Rows|Feature|Chassis|RowsUpgrade|Lives|ClusterService|History\\$Header"
                 // These ask whether a node or a jar can run a format.
-                + "|TakeoverGate|MembershipService)")
+                + "|UpgradeCheck|TakeoverGate|MembershipService)")
         .should()
         .accessTargetWhere(
             describe(

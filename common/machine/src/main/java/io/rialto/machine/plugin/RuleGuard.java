@@ -103,6 +103,16 @@ public final class RuleGuard {
     requireWithin(isLevel2, key.length(), RuleLimits.KEY_LENGTH_MAX, "characters in a key");
   }
 
+  /** Throws {@link IllegalArgumentException} if a command has changed too much already. */
+  public static void checkChanged(long bytes) {
+    if (bytes > RuleLimits.ENTRY_ROW_BYTES_MAX) {
+      throw new Violation(
+          "the rows that one command changes are over the limit of "
+              + RuleLimits.ENTRY_ROW_BYTES_MAX
+              + " bytes");
+    }
+  }
+
   /**
    * The first key of {@link RowReader#scanFrom}; empty if it lies behind all keys of the prefix.
    */

@@ -15,8 +15,8 @@ public final class RuleLimits {
   public static final int ROW_BYTES_MAX = 262_144;
 
   /**
-   * All rows that the commands of one log entry change: they are in memory together. At API level
-   * 2, those of one command.
+   * The rows that one command changes. At API level 1 before storage format 9, those of all
+   * commands of one log entry.
    */
   public static final int ENTRY_ROW_BYTES_MAX = 33_554_432;
 
@@ -29,8 +29,20 @@ public final class RuleLimits {
   /** The reply to a query. */
   public static final int QUERY_REPLY_BYTES_MAX = 1_048_576;
 
-  /** At API level 2, an entry whose commands have changed so much sends further ones back. */
+  /**
+   * An entry whose commands have taken so much memory leaves further ones for a later entry. Before
+   * storage format 9, only at API level 2, and only the keys and values of changed rows count.
+   */
   public static final int ENTRY_FULL_BYTES = 16_777_216;
+
+  /** What a changed row takes beside its key and value, in the entry and in watches. */
+  public static final int ROW_OVERHEAD_BYTES = 256;
+
+  /** From storage format 9 on, an entry is also full after so many reads and writes of rows. */
+  public static final int ENTRY_FULL_ROW_ACCESSES = 131_072;
+
+  /** Each so many bytes of a row count as a further access. */
+  public static final int ROW_ACCESS_BYTES = 4_096;
 
   /** The reason of a rejection. */
   public static final int REASON_LENGTH_MAX = 64;

@@ -75,6 +75,7 @@ public final class Ingress implements AutoCloseable {
             machine,
             adapter.input(),
             adapter.settings(),
+            adapter.newEntryCap(),
             responder::deliver,
             leaders,
             stamps,

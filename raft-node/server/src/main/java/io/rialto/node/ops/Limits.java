@@ -198,6 +198,21 @@ public final class Limits {
   /** Operations that must wait before an entry is submitted while another is under way. */
   public static final int ENTRY_AHEAD_OPERATIONS_MIN = 1_024;
 
+  /** Applied entries whose replies are not built yet; then the leader waits with the next. */
+  public static final int ENTRIES_UNANSWERED_MAX = 8;
+
+  /** Holdings, pending orders and amounts in all summaries of an entry; about 120 bytes each. */
+  public static final int ENTRY_SUMMARY_LINES_MAX = 65_536;
+
+  /** Open orders that an entry's commands and quotes may have to end first; about 1.5 KB each. */
+  public static final int ENTRY_ORDERS_DUE_MAX = 16_384;
+
+  /** Custom commands of one type that an entry takes after a pause, if they are cheap enough. */
+  public static final int CUSTOM_WINDOW_MIN = 16;
+
+  /** A larger window ends after this time without an entry that uses a quarter of it. */
+  public static final int CUSTOM_WINDOW_MILLIS = 1_000;
+
   /** An idle leader writes an entry this often, so that log time passes. */
   public static final int TICK_MILLIS = 1_000;
 

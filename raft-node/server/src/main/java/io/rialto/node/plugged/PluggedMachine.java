@@ -7,6 +7,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.RuleGuard;
 import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Cost;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Interruption;
 import io.rialto.node.machine.chassis.KnownUsers;
@@ -31,7 +32,7 @@ final class PluggedMachine implements Machine {
   private PluggedRows rows;
   private Rules rules;
   private Step step;
-  private EntryBudget room;
+  private EntryBudget room = new EntryBudget(false, false);
   private long changedIndex;
 
   /**
@@ -101,7 +102,7 @@ final class PluggedMachine implements Machine {
       throw new IllegalStateException(rules.whyUnfitFor(0).orElseThrow());
     }
     step = now;
-    room = new EntryBudget(rules.isLevel2());
+    room = new EntryBudget(rules.isLevel2(), state.has(Feature.BOUNDED_ENTRIES));
     boolean hasChanged =
         run("timePassed", () -> rules.service().timePassed(ownContext(step.version()), rows));
     if (hasChanged && rules.isLevel2()) {
@@ -146,6 +147,11 @@ final class PluggedMachine implements Machine {
   }
 
   @Override
+  public Cost spent() {
+    return room.spent();
+  }
+
+  @Override
   public boolean isEntryFull() {
     return room.isFull();
   }
@@ -153,16 +159,26 @@ final class PluggedMachine implements Machine {
   @Override
   public Answer execute(MachineCommand sent, String caller, long number, int place) {
     PluggedCommand command = (PluggedCommand) sent;
+    boolean isBounded = state.has(Feature.BOUNDED_ENTRIES);
+    int auditBytes = step.audit().bytes();
+    long accesses = rows.accesses();
+    if (isBounded) {
+      rows.limitChanges();
+    }
     Answer answer = decide(command, caller);
     List<Rows.Row> changed = rows.take();
-    if (!answer.isRejected() && !room.take(changed)) {
+    if (!answer.isRejected() && !room.fits(changed)) {
       answer = ServiceCallGuard.rejected(RuleGuard.entryFull(rules.service()));
     }
     PluggedAudit.command(step, number, command, answer);
     if (!answer.isRejected()) {
-      keep(changed);
+      // A watch needs each changed key only once for an entry.
+      changed.forEach(row -> keep(row, room.take(row) || !isBounded));
       noteFact(command.call());
     }
+    // The reply is in the audit event, and also stored for retries and sent.
+    int replyBytes = answer.message().length() + PluggedReply.bytesOf(answer.body()).size();
+    room.spend(step.audit().bytes() - auditBytes + 2L * replyBytes, rows.accesses() - accesses);
     return answer;
   }
 
@@ -226,14 +242,18 @@ final class PluggedMachine implements Machine {
   }
 
   private void keep(List<Rows.Row> changed) {
-    for (Rows.Row row : changed) {
-      if (row.value() == null) {
-        state.delete(row.table(), row.key());
-      } else {
-        state.put(row.table(), row.key(), row.value());
-      }
-      PluggedAudit.changed(step, row.key());
-      changedIndex = step.moment().index();
+    changed.forEach(row -> keep(row, true));
+  }
+
+  private void keep(Rows.Row row, boolean isAudited) {
+    if (row.value() == null) {
+      state.delete(row.table(), row.key());
+    } else {
+      state.put(row.table(), row.key(), row.value());
     }
+    if (isAudited) {
+      PluggedAudit.changed(step, row.key());
+    }
+    changedIndex = step.moment().index();
   }
 }

@@ -26,9 +26,15 @@ public final class PluggedRows implements RowWriter {
   /** No UTF-8 holds it, so it sorts behind all keys that begin with what stands before. */
   private static final int BEHIND = 0xFF;
 
+  /** Summing the changes visits them all, so it is done only after so many written bytes. */
+  private static final int CHECK_BYTES = RuleLimits.ENTRY_ROW_BYTES_MAX / 8;
+
   private final Rows rows;
   private final boolean isLevel2;
   private RuntimeException storeFailure;
+  private long accesses;
+  private boolean isLimited;
+  private long uncheckedBytes;
 
   public PluggedRows(StateReader state) {
     this(state, false);
@@ -43,7 +49,9 @@ public final class PluggedRows implements RowWriter {
   public Optional<ByteString> bytes(String key) {
     byte[] stored = key.getBytes(StandardCharsets.UTF_8);
     try {
-      return Optional.ofNullable(rows.get(Table.PLUGGED, stored)).map(ByteString::copyFrom);
+      byte[] value = rows.get(Table.PLUGGED, stored);
+      count(value == null ? 0 : value.length);
+      return Optional.ofNullable(value).map(ByteString::copyFrom);
     } catch (StoreException e) {
       throw remembered(e);
     }
@@ -55,13 +63,17 @@ public final class PluggedRows implements RowWriter {
   }
 
   private void scanBytes(String prefix, String first, BiPredicate<String, ByteString> visitor) {
+    count(0);
     try {
       rows.scan(
           Table.PLUGGED,
           new RowEncoder().rawText(first).toBytes(),
           new RowEncoder().rawText(prefix).byte1(BEHIND).toBytes(),
-          (key, value) ->
-              visitor.test(new String(key, StandardCharsets.UTF_8), ByteString.copyFrom(value)));
+          (key, value) -> {
+            count(value.length);
+            return visitor.test(
+                new String(key, StandardCharsets.UTF_8), ByteString.copyFrom(value));
+          });
     } catch (StoreException e) {
       throw remembered(e);
     }
@@ -90,14 +102,42 @@ public final class PluggedRows implements RowWriter {
   @Override
   public void put(String key, Message row) {
     RuleGuard.checkPut(isLevel2, key, row);
-    rows.put(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8), row.toByteArray());
+    byte[] stored = key.getBytes(StandardCharsets.UTF_8);
+    beforeWrite(stored.length + row.getSerializedSize());
+    rows.put(Table.PLUGGED, stored, row.toByteArray());
   }
 
   @Override
   public void delete(String key) {
     if (key.length() <= RuleLimits.KEY_LENGTH_MAX) {
-      rows.delete(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8));
+      byte[] stored = key.getBytes(StandardCharsets.UTF_8);
+      beforeWrite(stored.length);
+      rows.delete(Table.PLUGGED, stored);
     }
+  }
+
+  /** Until the changes are taken, a write throws once they are over one command's limit. */
+  void limitChanges() {
+    isLimited = true;
+    uncheckedBytes = 0;
+  }
+
+  private void beforeWrite(int bytes) {
+    count(bytes);
+    if (isLimited && uncheckedBytes >= CHECK_BYTES) {
+      RuleGuard.checkChanged(rows.changedBytes(Table.PLUGGED));
+      uncheckedBytes = 0;
+    }
+    uncheckedBytes += bytes;
+  }
+
+  private void count(int bytes) {
+    accesses += 1 + bytes / RuleLimits.ROW_ACCESS_BYTES;
+  }
+
+  /** All reads and writes so far, as the service has made them: no cache changes the number. */
+  long accesses() {
+    return accesses;
   }
 
   private StoreException remembered(StoreException failure) {
@@ -115,6 +155,7 @@ public final class PluggedRows implements RowWriter {
   /** What was changed, by key. */
   List<Rows.Row> take() {
     requireSound();
+    isLimited = false;
     return rows.take();
   }
 }

@@ -23,7 +23,16 @@ final class Answers {
   private final LargeRequests large = new LargeRequests();
   private final AnswerFigures figures = new AnswerFigures();
 
-  Answers(Consumer<List<Runnable>> responder, ExternalInput input) {
+  /** Applied entries whose answers the responder has not given yet. */
+  private final AtomicInteger entriesQueued = new AtomicInteger();
+
+  private final Runnable caughtUp;
+
+  /**
+   * @param caughtUp runs, on any thread, when {@link #isBehind} has ended
+   */
+  Answers(Consumer<List<Runnable>> responder, ExternalInput input, Runnable caughtUp) {
+    this.caughtUp = caughtUp;
     this.input = input;
     this.responder = responder;
   }
@@ -65,21 +74,39 @@ final class Answers {
     return count == null ? 0 : count;
   }
 
-  /** Answers an entry's operations with the machine's results. */
-  void settle(List<Waiting> operations, EntryResult result) {
+  /**
+   * Answers an entry's operations with the machine's results.
+   *
+   * @param mayDefer whether commands that found the entry full can go into a later one
+   * @return those commands, which are still owed an answer
+   */
+  List<Waiting> settle(List<Waiting> operations, EntryResult result, boolean mayDefer) {
+    List<Waiting> deferred = new ArrayList<>();
+    List<Waiting> answered = new ArrayList<>(operations.size());
     List<Runnable> answers = new ArrayList<>(operations.size());
     for (int i = 0; i < operations.size(); i++) {
       Waiting operation = operations.get(i);
       Result settled = result.results().get(i);
-      attempts.end(operation.attempt());
       boolean saysNothingHappened = settled.reply().outcome().number() / 1000 == 8;
+      if (saysNothingHappened && mayDefer && i >= result.costs().fitting()) {
+        deferred.add(operation);
+        continue;
+      }
+      answered.add(operation);
+      attempts.end(operation.attempt());
       if (saysNothingHappened && attempts.mayApply(operation.attempt())) {
         answers.add(refusal(operation, otherAttempt()));
       } else {
         answers.add(result(operation, settled));
       }
     }
-    deliver(operations, answers);
+    deliver(answered, answers, true);
+    return deferred;
+  }
+
+  /** Whether so many results wait for the responder that further ones could fill the heap. */
+  boolean isBehind() {
+    return entriesQueued.get() >= Limits.ENTRIES_UNANSWERED_MAX;
   }
 
   /** Answers that nothing happened: {@code first} to the first, {@code behind} to the others. */
@@ -91,7 +118,7 @@ final class Answers {
       Refusal given = attempts.mayApply(operation.attempt()) ? otherAttempt() : refusal;
       answers.add(refusal(operation, given));
     }
-    deliver(operations, answers);
+    deliver(operations, answers, false);
   }
 
   /** Answers that an entry, submitted in the term, may have been or may still be applied. */
@@ -100,7 +127,7 @@ final class Answers {
     Refusal unknown = Refusal.unknown("it was handed to the log: " + why);
     List<Runnable> answers = new ArrayList<>(operations.size());
     operations.forEach(operation -> answers.add(refusal(operation, unknown)));
-    deliver(operations, answers);
+    deliver(operations, answers, false);
   }
 
   /** An entry of this term has been applied here. Any thread. */
@@ -128,7 +155,7 @@ final class Answers {
     return () -> operation.replyTo().refused(refusal);
   }
 
-  private void deliver(List<Waiting> operations, List<Runnable> answers) {
+  private void deliver(List<Waiting> operations, List<Runnable> answers, boolean areResults) {
     owed.addAndGet(-answers.size());
     countByCaller(operations, -1);
     for (Waiting operation : operations) {
@@ -138,7 +165,17 @@ final class Answers {
     }
     if (!answers.isEmpty()) {
       answers.add(() -> figures.answered(operations));
+      if (areResults) {
+        entriesQueued.incrementAndGet();
+        answers.add(this::entryAnswered);
+      }
       responder.accept(answers);
+    }
+  }
+
+  private void entryAnswered() {
+    if (entriesQueued.getAndDecrement() == Limits.ENTRIES_UNANSWERED_MAX) {
+      caughtUp.run();
     }
   }
 }

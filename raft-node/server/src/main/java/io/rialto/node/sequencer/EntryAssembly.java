@@ -47,8 +47,11 @@ final class EntryAssembly implements InputContext {
   private final ExternalInput input;
   private final AtomicLong logTimeMillis = new AtomicLong();
   private final Lanes lanes = new Lanes();
+  private final EntryCap cap;
 
-  EntryAssembly(ReplicatedMachine machine, ExternalInput input, Surroundings surroundings) {
+  EntryAssembly(
+      ReplicatedMachine machine, ExternalInput input, EntryCap cap, Surroundings surroundings) {
+    this.cap = cap;
     this.machine = machine;
     this.surroundings = surroundings;
     this.input = input;
@@ -72,6 +75,7 @@ final class EntryAssembly implements InputContext {
   void elected() {
     logTimeMillis.set(machine.standing().applied().logTimeMillis());
     input.elected();
+    cap.forget();
   }
 
   /** Log time, were an entry with this stamp applied next. */
@@ -82,20 +86,28 @@ final class EntryAssembly implements InputContext {
   /**
    * Whether there may be one more entry than are under way. What an entry costs depends little on
    * how much it holds, so a second one pays only if there is much for it: with less they would make
-   * each other slow, and what waits for the first leaves together soon.
+   * each other slow, and what waits for the first leaves together soon. None follows an entry that
+   * may overflow: it would overtake the commands that turn out not to fit.
    */
   boolean mayFill(int underWay) {
     return underWay == 0
         || (underWay < Limits.ENTRIES_IN_FLIGHT_MAX
+            && !cap.mayOverflow()
             && lanes.waiting() >= Limits.ENTRY_AHEAD_OPERATIONS_MIN);
   }
 
   /** Fills the entry of this number with what may go into it at this log time. */
   void fill(EntryBuilder entry, long entryNumber, long logTime) {
     input.supply(entry, entryNumber, logTime);
+    cap.beginEntry();
+    long nowNanos = nanos();
     while (entry.hasRoom()) {
       Lane lane = lanes.nextReady();
       if (lane == null) {
+        break;
+      }
+      if (!cap.admit(lane.waiting.element(), lane.inFlight, nowNanos)) {
+        lanes.wakeFirst(List.of(lane));
         break;
       }
       place(lane, entry, logTime);
@@ -143,6 +155,23 @@ final class EntryAssembly implements InputContext {
   /** An entry is no longer under way. */
   void ended(EntryInFlight entry) {
     entry.byLane().forEach((lane, operations) -> lanes.settled(lane, operations.size()));
+  }
+
+  /**
+   * An entry of this node has been applied.
+   *
+   * @param deferred its commands that did not fit, which go into the next one
+   */
+  void measured(EntryInFlight entry, EntryResult result, List<Waiting> deferred) {
+    cap.applied(entry.operations(), result.costs().each(), nanos());
+    if (!deferred.isEmpty()) {
+      lanes.takeBack(deferred, entry.operations().get(result.costs().fitting() - 1).laneName());
+    }
+  }
+
+  /** The jar changes, and with it what commands cost. */
+  void codeChanges() {
+    cap.forget();
   }
 
   /** Any thread. */

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The queues of all users. A user's commands leave in the order in which they came; users take
@@ -32,6 +34,24 @@ final class Lanes {
       lane.state = Lane.State.READY;
       ready.addLast(lane);
     }
+  }
+
+  /**
+   * Puts operations back at the heads of their lanes, none of which awaits input. Those lanes come
+   * first in the next entry, but for the one whose commands have filled the last.
+   */
+  void takeBack(List<Waiting> operations, String filler) {
+    Set<Lane> returned = new LinkedHashSet<>();
+    operations.forEach(each -> returned.add(lanes.computeIfAbsent(each.laneName(), Lane::new)));
+    for (int at = operations.size() - 1; at >= 0; at--) {
+      lanes.get(operations.get(at).laneName()).waiting.addFirst(operations.get(at));
+    }
+    waiting += operations.size();
+    ready.removeIf(returned::contains);
+    if (returned.remove(lanes.get(filler))) {
+      putBack(lanes.get(filler));
+    }
+    wakeFirst(List.copyOf(returned));
   }
 
   /** The next lane whose turn it is, off the list of ready ones; null if there is none. */

@@ -1,6 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -92,7 +92,7 @@ public final class Lives {
       upgraded.complete(0L);
     } else {
       due |= !Feature.INCARNATIONS.isIn(rowForm);
-      isFormatDue |= rowForm < Chassis.NEWEST_FORM;
+      isFormatDue |= rowForm < TargetFormat.of(rowForm);
       isMarkDue = true;
       if (!isSendingJar()) {
         upload = newerJar.map(JarUpload::new).orElse(null);
@@ -118,7 +118,7 @@ public final class Lives {
     }
     if (isFormatDue) {
       isFormatDue = false;
-      rowForm = Chassis.NEWEST_FORM;
+      rowForm = TargetFormat.of(rowForm);
       entry.raiseFormat(rowForm);
     }
     entry.forFormat(rowForm);
@@ -175,7 +175,9 @@ public final class Lives {
   }
 
   private boolean isUpToDate() {
-    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty() && newerJar.isEmpty();
+    return appliedRowForm == TargetFormat.of(appliedRowForm)
+        && newerMark.isEmpty()
+        && newerJar.isEmpty();
   }
 
   private List<CompletableFuture<Long>> takeUpgrades() {

@@ -86,6 +86,7 @@ public final class Sequencer implements AutoCloseable {
       ReplicatedMachine machine,
       ExternalInput input,
       SettingGate settings,
+      EntryCap cap,
       Consumer<List<Runnable>> responder,
       Leaders leaders,
       Stamps stamps,
@@ -94,14 +95,14 @@ public final class Sequencer implements AutoCloseable {
       EventLoop loop) {
     this.machine = machine;
     this.input = input;
-    this.answers = new Answers(responder, input);
+    this.answers = new Answers(responder, input, () -> loop.execute(this::submitEntries));
     this.leaders = leaders;
     this.stamps = stamps;
     this.clock = clock;
     this.loop = loop;
     this.lives = lives;
     this.settings = settings;
-    this.assembly = new EntryAssembly(machine, input, new AroundAssembly());
+    this.assembly = new EntryAssembly(machine, input, cap, new AroundAssembly());
     this.rewind = new TimeRewind(machine, stamps, assembly, input);
   }
 
@@ -412,7 +413,7 @@ public final class Sequencer implements AutoCloseable {
   // Entries.
 
   private void submitEntries() {
-    while (mayFill() && holdNanos() == 0 && mayStamp()) {
+    while (mayFill() && !answers.isBehind() && holdNanos() == 0 && mayStamp()) {
       EntryBuilder entry = assemble();
       if (entry.isEmpty() && barriers.isEmpty() && !tickDue()) {
         return;
@@ -455,6 +456,7 @@ public final class Sequencer implements AutoCloseable {
     hashReports.clear();
     sendBackIfNewlyDisputed();
     if (entry.carriesJar()) {
+      assembly.codeChanges();
       return entry;
     }
     if (!rewind.isRequested()) {
@@ -499,7 +501,8 @@ public final class Sequencer implements AutoCloseable {
       pace.applied(result.index(), entry.operations().size());
       operationsApplied = pace.operations();
       input.settled(entry.number());
-      answers.settle(entry.operations(), result);
+      boolean mayDefer = takesCommands() && entry.term() == term;
+      assembly.measured(entry, result, answers.settle(entry.operations(), result, mayDefer));
       lives.applied(result);
       rewind.applied(result);
       entry.barriers().forEach(barrier -> barrier.complete(null));

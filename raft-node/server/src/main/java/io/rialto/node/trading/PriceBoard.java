@@ -124,6 +124,11 @@ final class PriceBoard {
     return useful;
   }
 
+  /** Whether an entry ahead in the pipeline has a quote. */
+  boolean hasSubmitted() {
+    return !submitted.isEmpty();
+  }
+
   /** The entry has been applied, and {@link #applied} has seen it. */
   void settled(long entryNumber) {
     submitted.values().removeIf(quote -> quote.entryNumber == entryNumber);

@@ -199,6 +199,9 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void supply(EntryBuilder entry, long entryNumber, long logTime) {
     finalAnswers.supply(entry);
+    if (mayFireTooMuch()) {
+      return;
+    }
     for (FreshQuote fresh : prices.pollFresh()) {
       if (prices.admit(fresh, entryNumber, logTime)) {
         fresh.addTo(entry);
@@ -210,6 +213,13 @@ public final class QuoteInput implements ExternalInput {
         context.wake(fresh.quote().getSymbol());
       }
     }
+  }
+
+  /** A quote first fires all that its symbol's previous one has left, in a single entry. */
+  private boolean mayFireTooMuch() {
+    TradingStatus status = TradingStatus.of(machine.standing());
+    return status.armed() > Limits.ENTRY_ORDERS_DUE_MAX
+        && (status.isFiring() || prices.hasSubmitted());
   }
 
   @Override

@@ -24,6 +24,7 @@ import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Sequencer;
@@ -86,6 +87,11 @@ public final class TradingAdapter implements MachineAdapter {
   @Override
   public ExternalInput input() {
     return input;
+  }
+
+  @Override
+  public EntryCap newEntryCap() {
+    return new AccountCap(machine);
   }
 
   @Override

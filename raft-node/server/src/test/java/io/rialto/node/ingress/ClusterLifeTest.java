@@ -9,7 +9,9 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -197,6 +200,13 @@ class ClusterLifeTest {
                       .hasMessageContaining(reason));
       assertThat(rowForm()).isEqualTo(4);
     }
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void anUpgradeToFormatNineIsRefusedBesideAMemberWithoutIt() {
+    anUpgradeIsRefusedBesideAnotherFormatOrRevision(
+        8, Rows.REVISION, "n2 cannot be raised to storage format 9");
   }
 
   /** With one entry, as a leader of an earlier version wrote it. */

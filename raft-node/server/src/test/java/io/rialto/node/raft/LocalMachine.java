@@ -57,6 +57,9 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
 
   private record Submitted(long term, LogEntry entry, CompletableFuture<EntryResult> result) {}
 
+  /** What views show until the rows change; guarded by them. */
+  private StateReader copied;
+
   public LocalMachine(String nodeId) {
     this(nodeId, new HostedTrading(MachineLimits.standard()));
   }
@@ -117,6 +120,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   }
 
   private void write(Changes changes) {
+    copied = null;
     changes.forEach(
         (table, key, value) -> {
           if (value == null) {
@@ -250,11 +254,14 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   @Override
   public StateView view() {
     requireOpen();
-    Map<Table, NavigableMap<byte[], byte[]>> copy = new EnumMap<>(Table.class);
     synchronized (rows) {
-      rows.forEach((table, content) -> copy.put(table, new TreeMap<>(content)));
+      if (copied == null) {
+        Map<Table, NavigableMap<byte[], byte[]>> copy = new EnumMap<>(Table.class);
+        rows.forEach((table, content) -> copy.put(table, new TreeMap<>(content)));
+        copied = readerOf(copy);
+      }
+      return StateView.of(copied, () -> {});
     }
-    return StateView.of(readerOf(copy), () -> {});
   }
 
   @Override
@@ -270,6 +277,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   @Override
   public void deleteArchived(long upToIndex) {
     synchronized (rows) {
+      copied = null;
       StateReader kept = Segments.withoutArchived(readerOf(rows));
       rows.forEach(
           (table, all) ->

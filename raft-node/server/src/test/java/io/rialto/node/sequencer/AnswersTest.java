@@ -2,16 +2,44 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.EntryCosts;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Moment;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
-  private final Answers answers = new Answers(delivered -> {}, ExternalInput.NONE);
+  private final Answers answers = new Answers(delivered -> {}, ExternalInput.NONE, () -> {});
 
   private static List<Waiting> operations(String user, int count) {
     return Collections.nCopies(count, Operations.openSession(new Caller(user, 1), null));
+  }
+
+  @Test
+  void noEntryFollowsWhileTheRepliesOfSeveralAreNotBuilt() {
+    List<List<Runnable>> queued = new ArrayList<>();
+    AtomicInteger wakes = new AtomicInteger();
+    Answers slow = new Answers(queued::add, ExternalInput.NONE, wakes::incrementAndGet);
+    Result done = new Result(Answer.done().reply(new Moment(1, 1, 0, "n1"), 0), false, null);
+    EntryResult applied =
+        new EntryResult(
+            1, 1, 0, null, List.of(done), EntryCosts.NONE, List.of(), 7, 8, 1, false, 0, null);
+    for (int entry = 0; entry < Limits.ENTRIES_UNANSWERED_MAX; entry++) {
+      assertThat(slow.isBehind()).isFalse();
+      slow.settle(operations("tom", 1), applied, true);
+    }
+    assertThat(slow.isBehind()).isTrue();
+
+    queued.get(0).stream().skip(1).forEach(Runnable::run);
+
+    assertThat(slow.isBehind()).isFalse();
+    assertThat(wakes).hasValue(1);
   }
 
   @Test

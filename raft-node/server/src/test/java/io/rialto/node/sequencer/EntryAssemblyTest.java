@@ -11,6 +11,7 @@ import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LocalMachine;
+import io.rialto.node.trading.AccountCap;
 import io.rialto.node.trading.QuoteInput;
 import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
@@ -46,7 +47,7 @@ class EntryAssemblyTest {
 
   private EntryAssembly assemblyOf(LocalMachine machine) {
     quotes = new QuoteInput(machine, new Around());
-    return new EntryAssembly(machine, quotes, new Around());
+    return new EntryAssembly(machine, quotes, new AccountCap(machine), new Around());
   }
 
   @Test
@@ -245,6 +246,33 @@ class EntryAssemblyTest {
       assembly.fill(new EntryBuilder("n1", FETCHED_MILLIS), 2, FETCHED_MILLIS);
 
       assertThat(priceWaitNanos).isEqualTo(2_000_000);
+    }
+  }
+
+  @Test
+  void aQuoteWaitsWhileAnEarlierOneHasVeryManyOrdersToFill() {
+    try (LocalMachine machine = new LocalMachine("n1")) {
+      LargeAccountsTest.found(machine);
+      for (int user = 0; user < 18; user++) {
+        LargeAccountsTest.restOrders(machine, "u" + user);
+      }
+      long now = LargeAccountsTest.NOW_MILLIS + 1;
+      LogEntry tick = LogEntry.newBuilder().setFormatVersion(5).setStampMillis(now).build();
+      LogEntry.Builder reaching = tick.toBuilder();
+      reaching.addQuotesBuilder().setSymbol("ABC").setPriceCents(1).setTimeMillis(now);
+      machine.submit(reaching.build()).join();
+      EntryAssembly assembly = assemblyOf(machine);
+      quotes.refresh(List.of(new ArmedSymbol("ABC", "u0", 1)), List.of(), now);
+      fetches.get(0).complete(price("ABC", "u0"));
+
+      EntryBuilder early = new EntryBuilder("n1", now);
+      assembly.fill(early, 1, now);
+      machine.submit(tick).join();
+      EntryBuilder later = new EntryBuilder("n1", now);
+      assembly.fill(later, 2, now);
+
+      assertThat(early.build().getQuotesList()).as("17,000 are left").isEmpty();
+      assertThat(later.build().getQuotesList()).as("16,000 are left").hasSize(1);
     }
   }
 

@@ -22,6 +22,7 @@ import io.rialto.node.sequencer.PeerClocks;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
 import io.rialto.node.sequencer.Stamps;
+import io.rialto.node.trading.AccountCap;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.node.trading.QuoteInput;
 import io.rialto.proto.cluster.ClockReading;
@@ -163,6 +164,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             this,
             quoteInput,
             SettingGate.OPEN,
+            new AccountCap(this),
             answers -> answers.forEach(Runnable::run),
             leaders,
             new Stamps(this, clocks::verdict, this::stepDown),

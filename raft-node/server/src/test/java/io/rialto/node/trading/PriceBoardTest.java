@@ -2,6 +2,7 @@ package io.rialto.node.trading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,19 @@ class PriceBoardTest {
     board.know(Map.of("VALID", NOW - 60_000, "EXPIRED", NOW - 120_000, "OLD", NOW - 120_001));
     board.applied(
         new EntryResult(
-            1, 1, NOW, new byte[32], List.of(), List.of(), 7, 6, 1, false, Long.MAX_VALUE, null));
+            1,
+            1,
+            NOW,
+            new byte[32],
+            List.of(),
+            EntryCosts.NONE,
+            List.of(),
+            7,
+            6,
+            1,
+            false,
+            Long.MAX_VALUE,
+            null));
 
     assertThat(board.valid("VALID", NOW)).isTrue();
     // What the board has not forgotten is valid at its own time.

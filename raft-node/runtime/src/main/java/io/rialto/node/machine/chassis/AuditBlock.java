@@ -86,6 +86,11 @@ public record AuditBlock(
       return events.byte1(type).number(placeOfUser).number(number);
     }
 
+    /** Of the events and names so far. */
+    public int bytes() {
+      return names.length() + events.length();
+    }
+
     boolean isEmpty() {
       return count == 0;
     }

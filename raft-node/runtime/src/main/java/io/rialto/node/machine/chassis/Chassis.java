@@ -23,8 +23,11 @@ import java.util.function.Function;
  */
 public final class Chassis {
 
-  /** The storage format of a new or upgraded cluster. */
+  /** The newest storage format that is frozen. */
   public static final int NEWEST_FORM = 8;
+
+  /** It can also run this one, which may still change. Only a development option selects it. */
+  public static final int DEVELOPMENT_FORM = 9;
 
   /** Rows of earlier formats are converted before they get here. */
   private static final int OLDEST_FORM = 4;
@@ -127,7 +130,8 @@ public final class Chassis {
     requests.endOld(moment);
     sessions.endUnused(moment);
     List<? extends Fact> acceptedFacts = machine.takeFacts(entry);
-    List<Result> results = applyOperations(entry, moment, withBodies);
+    List<Result> results = new ArrayList<>(entry.operations().size());
+    EntryCosts costs = applyOperations(entry, moment, withBodies, results);
     machine.endEntry();
     long nextDueMillis = runsRules ? machine.nextDueMillis() : Long.MAX_VALUE;
     numbering.endEntry();
@@ -142,6 +146,7 @@ public final class Chassis {
         applied.logTimeMillis(),
         applied.hash(),
         results,
+        costs,
         acceptedFacts,
         clusterLife,
         rowForm(),
@@ -200,7 +205,7 @@ public final class Chassis {
     return sessions.count();
   }
 
-  /** The form of the rows: 4 to 8. */
+  /** The form of the rows: 4 to 9. */
   public int rowForm() {
     return Math.max(OLDEST_FORM, rows.form());
   }
@@ -271,10 +276,10 @@ public final class Chassis {
   /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
   private void raiseFormat(Entry entry) {
     if (entry.rowForm() > rows.form()) {
-      if (entry.rowForm() > NEWEST_FORM || !rows.has(Feature.INCARNATIONS)) {
+      if (entry.rowForm() > DEVELOPMENT_FORM || !rows.has(Feature.INCARNATIONS)) {
         throw new IllegalStateException(
             "entry %d raises storage format %d to %d; this version knows formats up to %d"
-                .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
+                .formatted(entry.index(), rows.form(), entry.rowForm(), DEVELOPMENT_FORM));
       }
       rows.have(entry.rowForm());
     }
@@ -308,15 +313,20 @@ public final class Chassis {
     }
   }
 
-  private List<Result> applyOperations(Entry entry, Moment moment, boolean withBodies) {
+  private EntryCosts applyOperations(
+      Entry entry, Moment moment, boolean withBodies, List<Result> results) {
     Function<String, Body> bodies = withBodies ? machine::show : null;
-    List<Result> results = new ArrayList<>(entry.operations().size());
+    List<Cost> costs = new ArrayList<>(entry.operations().size());
+    int fitting = 0;
     int place = 1;
     for (Operation operation : entry.operations()) {
+      fitting = machine.isEntryFull() ? fitting : place;
+      Cost before = machine.spent();
       results.add(desk.apply(operation, place, moment, bodies));
+      costs.add(machine.spent().minus(before));
       place++;
     }
-    return results;
+    return new EntryCosts(costs, fitting);
   }
 
   private void writeAudit(AuditBlock.Writer block, Moment moment) {
@@ -337,13 +347,14 @@ public final class Chassis {
 
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
-    boolean known = applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= NEWEST_FORM;
+    boolean known =
+        applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= DEVELOPMENT_FORM;
     if (!known) {
       throw new IllegalStateException(
           "found storage format "
               + form
               + ", and the newest that this version supports is "
-              + NEWEST_FORM);
+              + DEVELOPMENT_FORM);
     }
   }
 }

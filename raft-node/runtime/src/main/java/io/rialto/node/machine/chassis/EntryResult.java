@@ -9,6 +9,7 @@ import java.util.List;
  * @param hash the hash chain's value after this entry, 32 bytes: SHA-256 over the value before and
  *     this entry's changes in their canonical form
  * @param results one for each operation of the entry, in its order
+ * @param costs of those operations
  * @param acceptedFacts the facts of the entry that are now in force: not ignored as old
  * @param clusterLife the id of the life of the cluster that the entry belongs to; 0 while the rows
  *     have the fourth form
@@ -23,6 +24,7 @@ public record EntryResult(
     long logTimeMillis,
     byte[] hash,
     List<Result> results,
+    EntryCosts costs,
     List<? extends Fact> acceptedFacts,
     long clusterLife,
     int rowForm,

@@ -76,7 +76,10 @@ public enum Feature {
   /** What the cluster does for nobody in particular is audited under a name that no user has. */
   CLUSTER_NAMES(8),
   /** A contest's open and close, and stored valuations of all accounts. */
-  CLOSINGS(8);
+  CLOSINGS(8),
+
+  /** An entry stops running custom commands once they have cost it too much memory or work. */
+  BOUNDED_ENTRIES(9);
 
   private final int firstFormat;
 

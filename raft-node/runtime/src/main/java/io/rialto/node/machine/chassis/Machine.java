@@ -34,7 +34,12 @@ public interface Machine {
   /** A command has its turn; it may turn out to have its answer already. */
   default void comesNext(MachineCommand command) {}
 
-  /** Whether the entry has changed so much that further commands are sent back, to be retried. */
+  /** What the entry's commands have cost so far, if their number does not bound that. */
+  default Cost spent() {
+    return Cost.NONE;
+  }
+
+  /** Whether the entry has cost so much that further commands are left for a later one. */
   default boolean isEntryFull() {
     return false;
   }

@@ -111,6 +111,11 @@ public final class Rows implements StateReader, RowSink {
     return changes;
   }
 
+  /** Of the keys and values that are changed in the table so far. Visits each of them. */
+  public long changedBytes(Table table) {
+    return changesOf(table).bytes();
+  }
+
   /** What the entry has changed, in order; the next entry starts with nothing changed. */
   public List<Row> take() {
     List<Row> rows = new ArrayList<>();
@@ -120,5 +125,10 @@ public final class Rows implements StateReader, RowSink {
 
   /** One changed row; a null value deletes it. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared, and too many to copy.
-  public record Row(Table table, byte[] key, byte[] value) {}
+  public record Row(Table table, byte[] key, byte[] value) {
+    /** Of its key and value. */
+    public int bytes() {
+      return key.length + (value == null ? 0 : value.length);
+    }
+  }
 }

@@ -76,6 +76,12 @@ final class TableChanges {
     }
   }
 
+  long bytes() {
+    return changed.entrySet().stream()
+        .mapToLong(row -> new Rows.Row(table, row.getKey(), row.getValue()).bytes())
+        .sum();
+  }
+
   /** Moves the changes to a list, in key order. */
   void moveTo(List<Rows.Row> rows) {
     changed.forEach((key, value) -> rows.add(new Rows.Row(table, key, value)));

@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Sequencer;
@@ -100,6 +101,9 @@ public interface MachineAdapter {
   default ExternalInput input() {
     return ExternalInput.NONE;
   }
+
+  /** A new one, for the sequencer. */
+  EntryCap newEntryCap();
 
   default SettingGate settings() {
     return SettingGate.OPEN;

@@ -28,6 +28,8 @@ import io.rialto.node.plugged.Rules;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.EntryCap;
+import io.rialto.node.sequencer.MeasuredCap;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.cluster.NodeStatus;
@@ -73,6 +75,11 @@ public final class PluggedAdapter implements MachineAdapter {
       signersByType.put(type.getFullName(), List.copyOf(plugged.service().signers(type)));
     }
     machine.onApplied(result -> version = Math.max(1, result.machineVersion()));
+  }
+
+  @Override
+  public EntryCap newEntryCap() {
+    return new MeasuredCap();
   }
 
   @Override

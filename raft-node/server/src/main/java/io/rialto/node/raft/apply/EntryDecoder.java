@@ -20,8 +20,8 @@ import java.util.List;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
-  /** Since storage format 8; entries of earlier versions mean the same in it. */
-  private static final int NEWEST_VERSION = 5;
+  /** Since storage format 9; entries of earlier versions mean the same in it. */
+  private static final int NEWEST_VERSION = 6;
 
   /** That of storage format 7. */
   private static final int VERSION_WITH_REVISION = 4;

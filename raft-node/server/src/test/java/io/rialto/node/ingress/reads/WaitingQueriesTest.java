@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
 import io.rialto.node.ingress.reads.WaitingQueries.Run;
+import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.Table;
@@ -129,6 +130,18 @@ class WaitingQueriesTest {
     Changes changes = writer -> writer.write(table, key.getBytes(StandardCharsets.UTF_8), null);
     queries.applied(
         new EntryResult(
-            ++index, 1, 0, null, List.of(), List.of(), 7, 8, 1, false, Long.MAX_VALUE, changes));
+            ++index,
+            1,
+            0,
+            null,
+            List.of(),
+            EntryCosts.NONE,
+            List.of(),
+            7,
+            8,
+            1,
+            false,
+            Long.MAX_VALUE,
+            changes));
   }
 }

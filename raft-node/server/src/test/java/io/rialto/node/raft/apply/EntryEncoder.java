@@ -38,7 +38,7 @@ public final class EntryEncoder {
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
     if (rowForm >= 8) {
-      logged.setFormatVersion(5);
+      logged.setFormatVersion(rowForm == 8 ? 5 : 6);
     } else if (rowForm == 7) {
       logged.setFormatVersion(4).setFormatRevision(Rows.REVISION);
     }

@@ -196,6 +196,7 @@ class MachineStateTest {
         result.logTimeMillis(),
         result.hash(),
         result.results(),
+        result.costs(),
         result.acceptedFacts(),
         result.clusterLife(),
         result.rowForm(),

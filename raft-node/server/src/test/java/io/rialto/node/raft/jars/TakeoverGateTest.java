@@ -8,6 +8,7 @@ import io.rialto.node.ingress.TestClock;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.Machine;
@@ -169,7 +170,19 @@ class TakeoverGateTest {
     byte[] hash = new byte[32];
     hash[0] = (byte) hashStart;
     return new EntryResult(
-        HALTING, 1, 0, hash, List.of(), List.of(), 7, 6, 1, false, Long.MAX_VALUE, null);
+        HALTING,
+        1,
+        0,
+        hash,
+        List.of(),
+        EntryCosts.NONE,
+        List.of(),
+        7,
+        6,
+        1,
+        false,
+        Long.MAX_VALUE,
+        null);
   }
 
   /** The digest of the jar with which the node begins the entry, if it does after one look. */

@@ -2,6 +2,7 @@ package io.rialto.node.raft.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
@@ -88,6 +89,7 @@ class UpkeepTest {
         1,
         new byte[32],
         Collections.nCopies(commands, none),
+        EntryCosts.NONE,
         Collections.emptyList(),
         0,
         4,

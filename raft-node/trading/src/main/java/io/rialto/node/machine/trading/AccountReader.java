@@ -30,6 +30,17 @@ public final class AccountReader {
     return account == null ? -1 : account.availableCents();
   }
 
+  /** The holdings, pending orders and amounts that the user's summary lists; reads one row. */
+  public static long lineCount(StateReader reader, String user) {
+    Account account = Account.load(new UserRows(user, reader, RowSink.NOWHERE));
+    return account == null ? 0 : account.rowCount();
+  }
+
+  /** Reads one row. */
+  public static long openOrderCount(StateReader reader, String user) {
+    return ReceiptCounts.of(reader, user).openOrders();
+  }
+
   private static Account settled(StateReader reader, String user, long logTimeMillis) {
     Account account = Account.load(new UserRows(user, reader, RowSink.NOWHERE));
     if (account != null) {

@@ -139,6 +139,10 @@ final class Settlement {
     return awaited;
   }
 
+  boolean isFiring() {
+    return !rounds.isEmpty();
+  }
+
   /** Whether something is due that this entry leaves to the next one. */
   boolean isMoreDue(Moment moment) {
     return !rounds.isEmpty() || pending.isDue(moment) || orders.isExpiryDue(moment);

@@ -141,7 +141,9 @@ public final class TradingMachine implements Machine {
         symbols.isExchange(),
         quotes.newestCryptokey(),
         parts.settings().rules(),
-        parts.halts().byMove());
+        parts.halts().byMove(),
+        triggers.size(),
+        settlement.isFiring());
   }
 
   @Override

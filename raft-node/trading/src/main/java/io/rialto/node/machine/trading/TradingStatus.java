@@ -10,9 +10,16 @@ import io.rialto.proto.calls.Rules;
  * @param hasExchangeSymbols whether commands may name them, which the leader checks before the log
  * @param newestCryptokey of the newest quote, which tells its source; empty without one
  * @param haltedByMove how many symbols wait for an administrator
+ * @param armed how many open orders and armed triggers there are
+ * @param isFiring whether a quote has more of them to fire in later entries
  */
 public record TradingStatus(
-    boolean hasExchangeSymbols, String newestCryptokey, Rules rules, int haltedByMove)
+    boolean hasExchangeSymbols,
+    String newestCryptokey,
+    Rules rules,
+    int haltedByMove,
+    int armed,
+    boolean isFiring)
     implements Machine.Status {
   public static TradingStatus of(Standing standing) {
     return (TradingStatus) standing.status();

@@ -76,6 +76,8 @@ final class TriggerBook {
               .thenComparingLong(ArmedTrigger::index)
               .thenComparingInt(ArmedTrigger::place));
 
+  private int size;
+
   TriggerBook(Rows rows) {
     this.rows = rows;
     rows.scan(
@@ -98,6 +100,7 @@ final class TriggerBook {
     if (triggers == null || !triggers.remove(trigger)) {
       throw new IllegalStateException("no such trigger: " + trigger);
     }
+    size--;
     if (triggers.isEmpty()) {
       bySymbol.remove(trigger.symbol());
       otherSpellings.computeIfPresent(
@@ -116,6 +119,10 @@ final class TriggerBook {
   /** The first order that has expired by this log time; null if none has. */
   ArmedTrigger nextExpired(long millis) {
     return expiring.isEmpty() || !expiring.first().expiresBefore(millis) ? null : expiring.first();
+  }
+
+  int size() {
+    return size;
   }
 
   boolean isArmed(String symbol) {
@@ -169,6 +176,7 @@ final class TriggerBook {
       otherSpellings.computeIfAbsent(stock, first -> new TreeSet<>()).add(trigger.symbol());
     }
     bySymbol.computeIfAbsent(trigger.symbol(), symbol -> new Triggers()).add(trigger);
+    size++;
     if (trigger.expiresBefore(ArmedTrigger.NEVER)) {
       expiring.add(trigger);
     }

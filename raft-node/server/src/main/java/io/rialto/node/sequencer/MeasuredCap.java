@@ -1,0 +1,117 @@
+package io.rialto.node.sequencer;
+
+import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.machine.chassis.Cost;
+import io.rialto.node.ops.Limits;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Caps the custom commands in a log entry by what earlier ones of their type have cost, since a
+ * command's own cost shows only when it is applied. The aim is half of what fills an entry.
+ *
+ * <p>A type's first command goes alone. As in TCP's slow start, an entry then takes at most twice
+ * as many of a type as recent entries have run, so a burst is measured before it fills one.
+ *
+ * <p>This is a forecast: commands that suddenly cost more than those before them can exceed it.
+ * From storage format 9 on, the state machine bounds the entry as well, and the cap only keeps
+ * commands from being logged twice. Used by the sequencer's thread.
+ */
+public final class MeasuredCap implements EntryCap {
+  private static final double SHARE_MAX = 0.5;
+  private static final long WINDOW_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(Limits.CUSTOM_WINDOW_MILLIS);
+
+  /** By the name of the request's type, of which the jar has a fixed number. */
+  private final Map<String, History> histories = new HashMap<>();
+
+  private final Map<String, Integer> countsInEntry = new HashMap<>();
+  private double shareOfEntry;
+
+  /** What is known of one type of command. */
+  private static final class History {
+    /** Of a full entry: the costliest command's, halved with each later entry. */
+    private double share = SHARE_MAX;
+
+    private int window;
+    private long windowUsedNanos;
+
+    int windowAt(long nowNanos) {
+      boolean isCurrent = nowNanos - windowUsedNanos <= WINDOW_NANOS;
+      return Math.max(Limits.CUSTOM_WINDOW_MIN, isCurrent ? window : 0);
+    }
+
+    void learn(Measured entry, long nowNanos) {
+      share = Math.max(entry.share, share / 2);
+      int current = windowAt(nowNanos);
+      if (4 * entry.executed >= current) {
+        window = Math.max(current, 2 * entry.executed);
+        windowUsedNanos = nowNanos;
+      }
+    }
+  }
+
+  /** Commands of one type in one entry: how many were run, and the largest share of one. */
+  private record Measured(int executed, double share) {
+    static Measured of(Cost cost) {
+      return new Measured(
+          cost.equals(Cost.NONE) ? 0 : 1,
+          Math.max(
+              (double) cost.bytes() / RuleLimits.ENTRY_FULL_BYTES,
+              (double) cost.rowAccesses() / RuleLimits.ENTRY_FULL_ROW_ACCESSES));
+    }
+
+    Measured and(Measured other) {
+      return new Measured(executed + other.executed, Math.max(share, other.share));
+    }
+  }
+
+  @Override
+  public void forget() {
+    histories.clear();
+  }
+
+  @Override
+  public void beginEntry() {
+    countsInEntry.clear();
+    shareOfEntry = 0;
+  }
+
+  @Override
+  public boolean admit(Waiting operation, int ahead, long nowNanos) {
+    if (operation.command() == null) {
+      return true;
+    }
+    String type = typeOf(operation);
+    History history = histories.computeIfAbsent(type, first -> new History());
+    int count = countsInEntry.getOrDefault(type, 0);
+    if (!countsInEntry.isEmpty()
+        && (count >= history.windowAt(nowNanos) || shareOfEntry + history.share > SHARE_MAX)) {
+      return false;
+    }
+    countsInEntry.put(type, count + 1);
+    shareOfEntry += history.share;
+    return true;
+  }
+
+  @Override
+  public boolean mayOverflow() {
+    return !countsInEntry.isEmpty();
+  }
+
+  @Override
+  public void applied(List<Waiting> operations, List<Cost> costs, long nowNanos) {
+    Map<String, Measured> byType = new HashMap<>();
+    for (int at = 0; at < operations.size(); at++) {
+      byType.merge(typeOf(operations.get(at)), Measured.of(costs.get(at)), Measured::and);
+    }
+    byType.keySet().retainAll(histories.keySet());
+    byType.forEach((type, measured) -> histories.get(type).learn(measured, nowNanos));
+  }
+
+  private static String typeOf(Waiting operation) {
+    return operation.command() == null ? "" : operation.command().getCall().getType();
+  }
+}
