@@ -89,6 +89,18 @@ class LauncherJvmTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"node", "quote-proxy", "quote-simulator", "console"})
+  void everyServerExitsWhenItsHeapIsExhausted(String verb) throws Exception {
+    LauncherCheckout other = LauncherCheckout.built(folder.resolve(verb));
+    other.write(".rialto/archives", "");
+
+    assertThat(other.run(other.launcher(verb)).output()).contains("jvm/server.flags");
+    assertThat(LauncherCheckout.ROOT.resolve("distribution/jvm/server.flags"))
+        .content()
+        .contains("\n-XX:+ExitOnOutOfMemoryError\n");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "17, false, false",
     "17.0.2, false, false",
