@@ -500,6 +500,7 @@ paths:
       description: |
         A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas. For a jar of API level 2 the body may
         have 262,144 bytes. A rejection by a jar's rules has status 409, and its reason, if it gives one, is the `detail`.
+        If a jar has a request or reply whose JSON is no object, such as an `Int64Value`, the gateway's own document allows any value here.
       parameters:
         - {name: method, in: path, required: true, description: As the .proto file names it., schema: {type: string}}
         - {name: user, in: query, description: Required for a command; not allowed for a query., schema: {type: string}}

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
@@ -48,6 +47,7 @@ final class MachineVerb implements Callable<Integer> {
   private static final String WAIT = "--wait";
 
   private final Contract.Method method;
+  private final Contract contract;
   private final RequestOptions request = new RequestOptions();
 
   @Spec private CommandSpec spec;
@@ -60,12 +60,14 @@ final class MachineVerb implements Callable<Integer> {
   /** How a call ended. Only a query with a wait can time out. */
   private record Outcome(Reply reply, boolean hasTimedOut) {}
 
-  private MachineVerb(Contract.Method method) {
+  private MachineVerb(Contract.Method method, Contract contract) {
+    this.contract = contract;
     this.method = method;
   }
 
-  static CommandSpec spec(Contract.Method method, boolean isCustom) {
-    MachineVerb verb = new MachineVerb(method);
+  static CommandSpec spec(Contract.Method method, Contract contract) {
+    boolean isCustom = MachineVerbs.isCustom(contract);
+    MachineVerb verb = new MachineVerb(method, contract);
     CommandSpec spec = CommandSpec.forAnnotatedObject(verb);
     spec.name(method.name().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT));
     spec.usageMessage()
@@ -242,10 +244,7 @@ final class MachineVerb implements Callable<Integer> {
     if (waitTime().isPresent()) {
       object.put("timedOut", outcome.hasTimedOut());
     }
-    String body =
-        JsonFormat.printer()
-            .alwaysPrintFieldsWithNoPresence()
-            .print(method.parseReply(reply.getBody()));
+    String body = MachineJson.of(contract).printer().print(method.parseReply(reply.getBody()));
     return object.set("reply", new ObjectMapper().readTree(body));
   }
 

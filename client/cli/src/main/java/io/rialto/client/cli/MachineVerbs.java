@@ -65,9 +65,7 @@ public final class MachineVerbs {
 
   /** The same of any contract. */
   public static List<CommandSpec> ofContract(Contract contract) {
-    return contract.methods().stream()
-        .map(method -> MachineVerb.spec(method, isCustom(contract)))
-        .toList();
+    return contract.methods().stream().map(method -> MachineVerb.spec(method, contract)).toList();
   }
 
   /** Trading's typed calls, which clients treat as they do a custom state machine's methods. */

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.client.console.api.Api;
 import io.rialto.client.console.ops.Refusals.Reason;
+import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.sdk.CommandResult;
 import java.util.Locale;
 
@@ -28,6 +29,13 @@ final class ConsoleMetrics implements MeterBinder {
         .register(registry);
     Gauge.builder("rialto.console.api.streams", server.api(), Api::streams)
         .description("Event streams that are open now.")
+        .register(registry);
+    Gauge.builder("rialto.console.reply.bytes", ReplyMemory.OF_PROCESS, ReplyMemory::usedBytes)
+        .description("Memory of large replies that clients have not read yet.")
+        .register(registry);
+    FunctionCounter.builder(
+            "rialto.console.reply.refusals", ReplyMemory.OF_PROCESS, ReplyMemory::refusals)
+        .description("Times that a large reply did not fit into that memory.")
         .register(registry);
     for (CommandResult.Kind kind : CommandResult.Kind.values()) {
       FunctionCounter.builder("rialto.console.api.answers", server.api(), api -> api.answered(kind))

@@ -254,11 +254,10 @@ public final class ConsoleServer implements AutoCloseable {
         viewers.hasMachines()
             ? maySeeMachines(question.token())
             : CompletableFuture.completedFuture(false);
+    long after = question.body().path("after").asLong();
     return rights
         .completeOnTimeout(false, ConsoleLimits.BEAT_MILLIS, TimeUnit.MILLISECONDS)
-        .thenApply(
-            seesMachines ->
-                Answer.of(viewers.poll(question.body().path("after").asLong(), seesMachines)));
+        .thenApply(seesMachines -> Answer.ofRead(viewers.poll(after, seesMachines)));
   }
 
   /** A figure's last hour, or its last day. */
@@ -266,7 +265,7 @@ public final class ConsoleServer implements AutoCloseable {
     return maySeeMachines(question.token())
         .thenApply(
             seesAll ->
-                Answer.of(
+                Answer.ofRead(
                     history.read(
                         question.text("figure"),
                         question.flag("isDay"),

@@ -85,8 +85,10 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
+    // One reply that was too large says nothing of the others. All are reads, and go again.
     boolean isUnstarted =
-        status.getCode() == Status.Code.UNIMPLEMENTED
+        ArrivingReplies.isRefusal(status)
+            || status.getCode() == Status.Code.UNIMPLEMENTED
             || status.getCode() == Status.Code.INVALID_ARGUMENT;
     // A slow price or a missing connection would have failed a call that went alone, too.
     boolean isBatchAtFault = mark.isSent() && status.getCode() != Status.Code.DEADLINE_EXCEEDED;

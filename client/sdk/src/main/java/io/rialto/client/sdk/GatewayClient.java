@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,8 +41,20 @@ public final class GatewayClient implements AutoCloseable {
   private final SessionlessCommands commands;
 
   GatewayClient(ClientOptions options, int commandsMax, ReadPreference reads) {
+    this(options, commandsMax, reads, Optional.empty());
+  }
+
+  private GatewayClient(
+      ClientOptions options, int commandsMax, ReadPreference reads, Optional<ReplyBudget> budget) {
     this.options = options;
-    this.wires = new Wires(options, reads);
+    NettyTransport netty = new NettyTransport(options.tls());
+    this.wires =
+        new Wires(
+            options,
+            reads,
+            budget.isEmpty()
+                ? netty
+                : netty.intercepting(new ArrivingReplies(budget.get(), this::afterResults)));
     this.resultThread = new ResultThread(wires.scheduler(), () -> {});
     this.seenLog = new SeenLog();
     this.commands = new SessionlessCommands(commandsMax, resultThread, seenLog);
@@ -59,6 +72,19 @@ public final class GatewayClient implements AutoCloseable {
   public static GatewayClient connect(ClientOptions options, ReadPreference reads) {
     return new GatewayClient(
         options.withToken(""), SessionlessCommands.bound(options, System.getProperties()), reads);
+  }
+
+  /**
+   * A client that sends no commands, and whose large replies count against a budget until their
+   * continuations have run. A query or summary whose reply does not fit ends as {@code OVERLOADED}.
+   */
+  public static GatewayClient connectForReads(
+      ClientOptions options, ReadPreference reads, ReplyBudget budget) {
+    return new GatewayClient(options.withToken(""), 0, reads, Optional.of(budget));
+  }
+
+  private void afterResults(Runnable task) {
+    resultThread.run(task);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rialto.client.sdk;
 
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
@@ -37,6 +38,12 @@ final class NettyTransport implements Transport {
   @Override
   public ManagedChannel open(String endpoint, Executor executor) {
     return builder(endpoint, executor, credentials).build();
+  }
+
+  /** The same, with all calls passing an interceptor. */
+  Transport intercepting(ClientInterceptor interceptor) {
+    return (endpoint, executor) ->
+        builder(endpoint, executor, credentials).intercept(interceptor).build();
   }
 
   /**

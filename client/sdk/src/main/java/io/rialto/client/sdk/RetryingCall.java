@@ -293,6 +293,10 @@ final class RetryingCall<Q, R> {
   }
 
   private void failed(String endpoint, UnaryCall.Answer<R> answer) {
+    if (ArrivingReplies.isRefusal(answer.status())) {
+      reject(ResultCode.OVERLOADED, ReplyBudget.REFUSAL);
+      return;
+    }
     trouble = failures.add(endpoint, answer.status());
     slot.trouble = trouble;
     if (answer.status().getCode() == Status.Code.UNAUTHENTICATED) {

@@ -82,7 +82,7 @@ final class SessionlessCommands {
   /** One for each 2 KB, so that a limit of commands also bounds their bytes. */
   static int permitsOf(Command command, int permitsMax) {
     int permits = 1 + (command.getCall().getBody().size() - 1) / ShapeLimits.CALL_BYTES_MAX;
-    return Math.min(permits, permitsMax);
+    return Math.max(1, Math.min(permits, permitsMax));
   }
 
   private boolean await(int permits, long nanos) {

@@ -66,7 +66,7 @@ final class Wires {
     this(options, reads, new NettyTransport(options.tls()));
   }
 
-  private Wires(ClientOptions options, ReadPreference reads, Transport transport) {
+  Wires(ClientOptions options, ReadPreference reads, Transport transport) {
     this(options, new ThreadScheduler(), transport, () -> ThreadLocalRandom.current().nextLong());
     new MemberWatch(this, reads == ReadPreference.READ_REPLICAS).start();
   }

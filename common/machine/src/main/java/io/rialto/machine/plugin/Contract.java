@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.MethodOptions.IdempotencyLevel;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.GeneratorNames;
@@ -67,6 +68,7 @@ public final class Contract {
   }
 
   private final String name;
+  private final FileDescriptor schema;
   private final boolean takesLargeRequests;
   private final Map<String, Method> byType = new LinkedHashMap<>();
 
@@ -75,6 +77,7 @@ public final class Contract {
    */
   public Contract(Service service) {
     name = service.contract().getName().toLowerCase(Locale.ROOT);
+    schema = service.contract().getFile();
     takesLargeRequests = service instanceof ServiceV2;
     if (name.equals("trading") || service.version() < 1) {
       throw new IllegalArgumentException(
@@ -86,14 +89,15 @@ public final class Contract {
         .forEach(method -> add(method, service.getClass().getClassLoader()));
   }
 
-  private Contract(String name) {
+  private Contract(String name, FileDescriptor schema) {
     this.name = name;
+    this.schema = schema;
     takesLargeRequests = false;
   }
 
   /** That of a .proto service alone, whose generated classes are on this class's class path. */
   public static Contract of(String name, ServiceDescriptor service) {
-    Contract contract = new Contract(name);
+    Contract contract = new Contract(name, service.getFile());
     service.getMethods().forEach(method -> contract.add(method, Contract.class.getClassLoader()));
     return contract;
   }
@@ -133,6 +137,11 @@ public final class Contract {
   /** The machine's. */
   public String name() {
     return name;
+  }
+
+  /** The .proto file that declares the service. */
+  public FileDescriptor schema() {
+    return schema;
   }
 
   /** Whether requests may have the size of API level 2. */

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.CsvExport;
 import io.rialto.client.cli.HoldingsCsv;
+import io.rialto.client.cli.MachineJson;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.TradesCsv;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.ReplyMemory;
+import io.rialto.client.console.ops.SummaryCommands;
 import io.rialto.client.console.web.EventSources;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.PageCalls;
@@ -63,8 +66,10 @@ public final class Api implements AutoCloseable {
 
   private final EventStreams streams;
 
-  /** Its own client, so that printing the replies of waits delays no command's result. */
-  private final GatewayClient waiting;
+  /** For reads and waits, so that their replies delay no command's, and can be refused. */
+  private final GatewayClient reading;
+
+  private final CommandOperations commands;
 
   private final AccessCalls access;
   private final TokenOwners owners;
@@ -92,13 +97,16 @@ public final class Api implements AutoCloseable {
     ClientOptions options = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
     this.cluster = GatewayClient.connect(options, reads);
     this.streams = new EventStreams(GatewayClient.connect(options, reads));
-    this.waiting = GatewayClient.connect(options, reads);
+    this.reading = GatewayClient.connectForReads(options, reads, ReplyMemory.OF_PROCESS);
     this.access = access;
     this.owners = new TokenOwners(cluster);
     this.machine = machine.orElseGet(MachineVerbs::tradingCalls);
+    this.commands =
+        new CommandOperations(
+            cluster, reading, this.machine, MachineJson.of(this.machine), new SummaryCommands());
   }
 
-  private static Thread daemon(Runnable task) {
+  static Thread daemon(Runnable task) {
     Thread thread = new Thread(task, "rialto-api");
     thread.setDaemon(true);
     return thread;
@@ -107,8 +115,7 @@ public final class Api implements AutoCloseable {
   /** By their paths. Event streams and waits end while the gateway drains. */
   public Map<String, Request.Handler> routes(BooleanSupplier isDraining) throws IOException {
     KeyOperations keys = new KeyOperations(cluster, threads);
-    CommandOperations commands = new CommandOperations(cluster, machine);
-    QueryWaits waits = new QueryWaits(waiting, isDraining);
+    QueryWaits waits = new QueryWaits(reading, isDraining);
     HistoryPages history = new HistoryPages(cluster, threads, owners, new HistoryQueue());
     Map<String, Request.Handler> routes = new HashMap<>(resources(isDraining));
     routes.putAll(
@@ -138,46 +145,49 @@ public final class Api implements AutoCloseable {
 
   private Map<String, Request.Handler> resources(BooleanSupplier isDraining) {
     ResourceOperations all = new ResourceOperations(cluster, budget);
+    ResourceOperations reads = new ResourceOperations(reading, budget);
     return Map.of(
         V1 + "orders",
-            route(Map.of(HttpMethod.GET, all::listOrders, HttpMethod.POST, all::placeOrder)),
+            route(Map.of(HttpMethod.GET, reads::listOrders, HttpMethod.POST, all::placeOrder)),
         V1 + "orders/*",
-            route(Map.of(HttpMethod.GET, all::readOrder, HttpMethod.DELETE, all::cancelOrder)),
+            route(Map.of(HttpMethod.GET, reads::readOrder, HttpMethod.DELETE, all::cancelOrder)),
         V1 + "transfers",
-            route(Map.of(HttpMethod.GET, all::listTransfers, HttpMethod.POST, all::makeTransfer)),
-        V1 + "events", streamOr(route(HttpMethod.GET, all::listEvents), isDraining),
-        V1 + "quotes/*", route(HttpMethod.GET, all::readQuote));
+            route(Map.of(HttpMethod.GET, reads::listTransfers, HttpMethod.POST, all::makeTransfer)),
+        V1 + "events", streamOr(route(HttpMethod.GET, reads::listEvents), isDraining),
+        V1 + "quotes/*", route(HttpMethod.GET, reads::readQuote));
   }
 
   private Map<String, Request.Handler> group() {
     GroupOperations all = new GroupOperations(cluster, budget);
+    GroupOperations reads = new GroupOperations(reading, budget);
     return Map.of(
         V1 + "rules",
-        route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)),
+        route(Map.of(HttpMethod.GET, reads::readRules, HttpMethod.PATCH, all::changeRules)),
         V1 + "portfolio",
-        route(HttpMethod.GET, all::readPortfolio),
+        route(HttpMethod.GET, reads::readPortfolio),
         V1 + "ranking",
-        route(HttpMethod.GET, all::readRanking),
+        route(HttpMethod.GET, reads::readRanking),
         V1 + "ranking.csv",
         download(this::rankingFile),
         V1 + "closing",
-        route(HttpMethod.GET, all::readClosing),
+        route(HttpMethod.GET, reads::readClosing),
         V1 + "closing/prices",
         route(HttpMethod.POST, all::decidePrice),
         V1 + "values",
-        route(HttpMethod.GET, all::listValues),
+        route(HttpMethod.GET, reads::listValues),
         V1 + "halts",
-        route(Map.of(HttpMethod.GET, all::listHalts, HttpMethod.POST, all::halt)),
+        route(Map.of(HttpMethod.GET, reads::listHalts, HttpMethod.POST, all::halt)),
         V1 + "halts/*",
         route(HttpMethod.DELETE, all::resume),
         V1 + "actions",
-        route(Map.of(HttpMethod.GET, all::listActions, HttpMethod.POST, all::beginAction)));
+        route(Map.of(HttpMethod.GET, reads::listActions, HttpMethod.POST, all::beginAction)));
   }
 
   private CsvDownload rankingFile(ApiRequest request, Response response) {
     Map<String, String> given = request.parameters("final", "closing", "consistency");
     CsvExport file = new RankingFile(GroupOperations.whichRanking(given), response.getHeaders());
-    return new CsvDownload(cluster, request.token(), ApiRequest.consistency(given), file, response);
+    return new CsvDownload(
+        streams.client(), request.token(), ApiRequest.consistency(given), file, response);
   }
 
   /** The routes of the two exports below a path. The console's page has its token in a cookie. */
@@ -194,7 +204,11 @@ public final class Api implements AutoCloseable {
         (request, response) -> {
           request.parameters();
           return new CsvDownload(
-              cluster, token.apply(request.http()), Consistency.STRICT, file.get(), response);
+              streams.client(),
+              token.apply(request.http()),
+              Consistency.STRICT,
+              file.get(),
+              response);
         });
   }
 
@@ -239,9 +253,12 @@ public final class Api implements AutoCloseable {
 
   /** The typed calls for the console's own page, whose token is in a cookie. */
   public PageCalls.Call pageCall() {
-    CommandOperations commands = new CommandOperations(cluster, machine);
-    return question ->
-        commands.callOfPage(question).thenApply(answer -> PageCalls.Answer.of(answer.body()));
+    return question -> {
+      boolean isRead = commands.isQuery(question.text("method"));
+      return commands
+          .callOfPage(question)
+          .thenApply(answer -> new PageCalls.Answer(answer.body(), null, 0, isRead));
+    };
   }
 
   /** How many event streams are open. */
@@ -320,6 +337,18 @@ public final class Api implements AutoCloseable {
   }
 
   private void write(JsonAnswer answer, Request request, Response response, Callback callback) {
+    if (!answer.tryWrite(isRead(request), () -> note(answer, request), response, callback)) {
+      write(LargeReplies.refusal(), request, response, callback);
+    }
+  }
+
+  private boolean isRead(Request request) {
+    return HttpMethod.GET.is(request.getMethod())
+        || (Request.getPathInContext(request).startsWith(V1 + "methods/")
+            && commands.isQuery(CommandOperations.methodName(request)));
+  }
+
+  private void note(JsonAnswer answer, Request request) {
     answered.merge(answer.kind(), 1L, Long::sum);
     if (answer.isRateLimited()) {
       rateLimited.increment();
@@ -329,7 +358,6 @@ public final class Api implements AutoCloseable {
     } else if (answer.kind() == CommandResult.Kind.DONE && !access.isOpen()) {
       owners.learn(ApiRequest.token(request));
     }
-    answer.write(response, callback);
   }
 
   private CompletableFuture<JsonAnswer> logIn(ApiRequest request) {
@@ -373,7 +401,7 @@ public final class Api implements AutoCloseable {
     threads.shutdownNow();
     largeBodies.shutdownNow();
     streams.close();
-    waiting.close();
+    reading.close();
     cluster.close();
   }
 }

@@ -42,6 +42,11 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
         Duration.ofMillis(Math.max(1, millisLeft())), () -> ClientProbe.hasLeft(http));
   }
 
+  /** Whether it is overdue and its client has hung up. Only before its answer has begun. */
+  boolean isAbandoned() {
+    return millisLeft() < 0 && ClientProbe.hasLeft(http);
+  }
+
   long millisLeft() {
     return ConsoleLimits.CALL_MILLIS_MAX
         - Duration.ofNanos(System.nanoTime() - arrivedNanos).toMillis();

@@ -1,14 +1,14 @@
 package io.rialto.client.console.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
+import io.rialto.client.cli.MachineJson;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.cli.SummaryJson;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.ReplyMemory;
+import io.rialto.client.console.ops.SummaryCommands;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.sdk.CommandResult;
@@ -20,35 +20,46 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.jetty.server.Request;
 
 /**
  * Commands and reads of the state machine.
  *
+ * @param reading the client for reads
  * @param machine the typed calls of trading or of a custom state machine
  */
-record CommandOperations(GatewayClient cluster, Contract machine) {
+record CommandOperations(
+    GatewayClient cluster,
+    GatewayClient reading,
+    Contract machine,
+    MachineJson json,
+    SummaryCommands summaries) {
   CompletableFuture<JsonAnswer> trade(ApiRequest request) {
     request.parameters();
     Command command = JsonBody.parse(request.body().toByteArray()).command();
     String key = request.idempotencyKey();
-    return send(request, command)
-        .thenCompose(
-            result -> {
-              Reply reply = result.reply();
-              JsonAnswer answer =
-                  JsonAnswer.of(ReplyJson.of(command, key, result))
-                      .retryAfter(reply.getRetryAfterMillis())
-                      .withReleasedStatus();
-              return reply.getDuplicate() && reply.hasSummary()
-                  ? withCurrentSummary(answer, request, command.getUser())
-                  : CompletableFuture.completedFuture(answer);
-            });
+    return summaries.send(
+        command,
+        () -> send(request, command),
+        result -> {
+          Reply reply = result.reply();
+          JsonAnswer answer =
+              JsonAnswer.of(ReplyJson.of(command, key, result))
+                  .retryAfter(reply.getRetryAfterMillis())
+                  .withReleasedStatus();
+          return reply.getDuplicate() && reply.hasSummary()
+              ? withCurrentSummary(answer, request, command.getUser())
+              : CompletableFuture.completedFuture(answer);
+        });
   }
 
   /**
@@ -56,7 +67,10 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
    */
   private CompletableFuture<JsonAnswer> withCurrentSummary(
       JsonAnswer repeated, ApiRequest request, String user) {
-    return readSummary(request, user, Consistency.STRICT)
+    return request
+        .via(cluster)
+        .summary(request.token(), user, Consistency.STRICT)
+        .thenApply(CommandOperations::answer)
         .thenApply(
             read -> {
               if (read.kind() != CommandResult.Kind.DONE) {
@@ -103,36 +117,33 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
 
   CompletableFuture<JsonAnswer> summary(ApiRequest request) {
     Map<String, String> parameters = request.parameters("user", "consistency");
-    return readSummary(request, ApiRequest.user(parameters), ApiRequest.consistency(parameters));
+    return LargeReplies.answer(
+        request,
+        request
+            .via(reading)
+            .summary(
+                request.token(), ApiRequest.user(parameters), ApiRequest.consistency(parameters)),
+        CommandOperations::answer);
   }
 
-  private CompletableFuture<JsonAnswer> readSummary(
-      ApiRequest request, String user, Consistency consistency) {
-    return request
-        .via(cluster)
-        .summary(request.token(), user, consistency)
-        .thenApply(
-            reply -> {
-              JsonAnswer answer =
-                  JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
-                      .retryAfter(reply.getRetryAfterMillis());
-              if (reply.hasSummary()) {
-                answer
-                    .body()
-                    .put("cursor", reply.getEventCursor().isEmpty() ? null : reply.getEventCursor())
-                    .set(
-                        "summary",
-                        SummaryJson.of(
-                            reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis()));
-              }
-              return answer;
-            });
+  private static JsonAnswer answer(SummaryReply reply) {
+    JsonAnswer answer =
+        JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
+            .retryAfter(reply.getRetryAfterMillis());
+    if (reply.hasSummary()) {
+      answer
+          .body()
+          .put("cursor", reply.getEventCursor().isEmpty() ? null : reply.getEventCursor())
+          .set(
+              "summary",
+              SummaryJson.of(reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis()));
+    }
+    return answer;
   }
 
   /** A typed command or query, in Protocol Buffers' JSON. */
   CompletableFuture<JsonAnswer> call(ApiRequest request, QueryWaits waits) {
-    String path = Request.getPathInContext(request.http());
-    Contract.Method method = method(path.substring(path.lastIndexOf('/') + 1));
+    Contract.Method method = method(methodName(request.http()));
     Message message = parse(method, request.body().toByteArray());
     if (method.isQuery()) {
       return query(request, method, message, waits);
@@ -149,21 +160,56 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
         isTrading() ? request.parameters("consistency") : request.parameters("consistency", "wait");
     Consistency consistency = ApiRequest.consistency(given);
     if (!given.containsKey("wait")) {
-      return request
-          .via(cluster)
-          .query(request.token(), query, consistency)
-          .thenApply(reply -> answer(method, reply));
+      return read(
+          method,
+          query,
+          () -> request.via(reading).query(request.token(), query, consistency),
+          request::isAbandoned,
+          reply -> answer(method, reply));
     }
-    return waits
-        .query(request.http(), query, consistency, QueryWaits.parse(given.get("wait")))
-        .thenApply(
-            reply -> {
-              JsonAnswer answer = answer(method, reply);
-              if (answer.kind() == CommandResult.Kind.DONE) {
-                answer.body().put("timedOut", reply.getTimedOut());
-              }
-              return answer;
-            });
+    Duration wait = QueryWaits.parse(given.get("wait"));
+    return read(
+        method,
+        query,
+        () -> waits.query(request.http(), query, consistency, wait),
+        request::isAbandoned,
+        reply -> {
+          JsonAnswer answer = answer(method, reply);
+          if (answer.kind() == CommandResult.Kind.DONE) {
+            answer.body().put("timedOut", reply.getTimedOut());
+          }
+          return answer;
+        });
+  }
+
+  /** A large request counts too: in binary it can be four times as large as its JSON. */
+  private CompletableFuture<JsonAnswer> read(
+      Contract.Method method,
+      Message query,
+      Supplier<CompletableFuture<QueryReply>> call,
+      BooleanSupplier isAbandoned,
+      Function<QueryReply, JsonAnswer> answer) {
+    int size = query.getSerializedSize();
+    int bytes = size <= ConsoleLimits.SMALL_REPLY_BYTES ? 0 : size;
+    if (bytes > 0 && !ReplyMemory.OF_PROCESS.tryAcquire(bytes)) {
+      return CompletableFuture.completedFuture(LargeReplies.refusal());
+    }
+    return LargeReplies.answer(
+        call.get().whenComplete((reply, failure) -> ReplyMemory.OF_PROCESS.release(bytes)),
+        reply ->
+            new ParsedSize(json.types()).of(method.reply().getDescriptorForType(), reply.getBody()),
+        isAbandoned,
+        answer);
+  }
+
+  static String methodName(Request request) {
+    String path = Request.getPathInContext(request);
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  boolean isQuery(String name) {
+    return machine.methods().stream()
+        .anyMatch(method -> method.isQuery() && method.name().equals(name));
   }
 
   /** A typed call of the page, which has the method, user and request id beside the request. */
@@ -171,15 +217,21 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
     Contract.Method method = method(question.text("method"));
     Message message =
         parse(method, question.body().path("request").toString().getBytes(StandardCharsets.UTF_8));
-    GatewayClient relay =
-        cluster.relay(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX), () -> false);
+    Duration deadline = Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX);
     if (method.isQuery()) {
-      return relay
-          .query(question.token(), message, Consistency.STRICT)
-          .thenApply(reply -> answer(method, reply));
+      return read(
+          method,
+          message,
+          () ->
+              reading
+                  .relay(deadline, () -> false)
+                  .query(question.token(), message, Consistency.STRICT),
+          () -> false,
+          reply -> answer(method, reply));
     }
     Command command = Commands.call(question.text("user"), message);
-    return relay
+    return cluster
+        .relay(deadline, () -> false)
         .request(question.token(), question.text("requestId"), command)
         .thenApply(result -> answer(method, result.reply()));
   }
@@ -206,20 +258,23 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
   private Message parse(Contract.Method method, byte[] body) {
     Message.Builder message = method.request().newBuilderForType();
     // Protocol Buffers' own parser takes repeated fields and trailing text.
-    JsonBody json = JsonBody.parse(body);
-    // Custom state machines were released without this check.
     if (isTrading()) {
-      json.requireTypesOf(message.getDescriptorForType());
+      // Custom state machines were released without this check.
+      JsonBody.parse(body).requireTypesOf(message.getDescriptorForType());
+    } else if (OpenApi.isWellKnown(message.getDescriptorForType())) {
+      JsonBody.parseValue(body);
+    } else {
+      JsonBody.parse(body);
     }
     try {
-      JsonFormat.parser().merge(new String(body, StandardCharsets.UTF_8), message);
+      json.parser().merge(new String(body, StandardCharsets.UTF_8), message);
       return message.build();
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException(malformed.getMessage(), malformed);
     }
   }
 
-  private static JsonAnswer answer(Contract.Method method, QueryReply reply) {
+  private JsonAnswer answer(Contract.Method method, QueryReply reply) {
     return answer(
         method,
         Reply.newBuilder()
@@ -232,7 +287,7 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
             .build());
   }
 
-  private static JsonAnswer answer(Contract.Method method, Reply reply) {
+  private JsonAnswer answer(Contract.Method method, Reply reply) {
     JsonAnswer answer =
         JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
             .retryAfter(reply.getRetryAfterMillis());
@@ -244,19 +299,8 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
       answer.body().put("detail", reply.getReason());
     }
     if (answer.kind() == CommandResult.Kind.DONE) {
-      answer.body().set("reply", json(method, reply.getBody()));
+      answer.body().putPOJO("reply", new MethodReply(json.printer(), method, reply.getBody()));
     }
     return answer;
-  }
-
-  /** A reply that cannot be read must not look like a rejection: the command was applied. */
-  private static JsonNode json(Contract.Method method, ByteString body) {
-    try {
-      String text =
-          JsonFormat.printer().alwaysPrintFieldsWithNoPresence().print(method.parseReply(body));
-      return JsonBody.parse(text.getBytes(StandardCharsets.UTF_8)).json();
-    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      throw new IllegalStateException("the reply of " + method.name() + " does not fit the jar", e);
-    }
   }
 }

@@ -36,6 +36,11 @@ final class EventStreams implements AutoCloseable {
         user -> new EventStream(this, calls, response, isDraining).follow(user, after));
   }
 
+  /** Also for downloads, which must not end for lack of memory once they have begun. */
+  GatewayClient client() {
+    return client;
+  }
+
   int count() {
     return count.get();
   }

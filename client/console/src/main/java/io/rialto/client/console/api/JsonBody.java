@@ -34,11 +34,16 @@ record JsonBody(ObjectNode json) {
           .build();
 
   static JsonBody parse(byte[] body) {
+    if (parseValue(body) instanceof ObjectNode object) {
+      return new JsonBody(object);
+    }
+    throw new IllegalArgumentException("the body must be a JSON object");
+  }
+
+  /** Any JSON value, as strictly. */
+  static JsonNode parseValue(byte[] body) {
     try {
-      if (JSON.readTree(body) instanceof ObjectNode object) {
-        return new JsonBody(object);
-      }
-      throw new IllegalArgumentException("the body must be a JSON object");
+      return JSON.readTree(body);
     } catch (IOException malformed) {
       String why =
           malformed instanceof JacksonException json

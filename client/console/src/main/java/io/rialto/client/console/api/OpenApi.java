@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.machine.plugin.Contract;
 import java.io.IOException;
@@ -13,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The OpenAPI description that a gateway serves: docs/reference/openapi.yaml, and a route for each
@@ -22,6 +25,10 @@ import java.util.stream.Collectors;
  */
 final class OpenApi {
   private static final String COMPONENTS = "\ncomponents:\n";
+  private static final String ANY_OBJECT = "{type: object, additionalProperties: true}";
+
+  /** The well-known types whose JSON is always an object. */
+  private static final Set<String> OBJECTS = Set.of("Any", "Empty", "Struct");
 
   @SuppressWarnings("InlineFormatString") // Too long to read among its arguments.
   private static final String ROUTE =
@@ -66,8 +73,9 @@ final class OpenApi {
         calls.methods().stream()
             .map(method -> route(method, ofQuery))
             .collect(Collectors.joining());
+    String base = allowingScalars(file, calls);
     StringBuilder text =
-        new StringBuilder(file).insert(file.indexOf(COMPONENTS) + 1, routes.indent(2));
+        new StringBuilder(base).insert(base.indexOf(COMPONENTS) + 1, routes.indent(2));
     schemas.forEach((name, schema) -> text.append((name + ": " + schema).indent(4)));
     return text.toString();
   }
@@ -80,12 +88,42 @@ final class OpenApi {
         ROUTE,
         method.name(),
         parameters.stream().map(name -> reference("parameters/" + name)).toList(),
-        message(method.request().getDescriptorForType()),
-        message(method.reply().getDescriptorForType()));
+        whole(method.request().getDescriptorForType()),
+        whole(method.reply().getDescriptorForType()));
+  }
+
+  /** Only where it is needed, because generated clients have a map for these objects. */
+  private static String allowingScalars(String file, Contract calls) {
+    boolean hasScalars =
+        calls.methods().stream()
+            .flatMap(method -> Stream.of(method.request(), method.reply()))
+            .map(Message::getDescriptorForType)
+            .anyMatch(type -> isWellKnown(type) && !OBJECTS.contains(type.getName()));
+    return hasScalars
+        ? file.replace("reply: " + ANY_OBJECT, "reply: {}")
+            .replace("{schema: " + ANY_OBJECT, "{schema: {}")
+        : file;
+  }
+
+  static boolean isWellKnown(Descriptor type) {
+    return type.getFile().getPackage().equals("google.protobuf");
+  }
+
+  /** A request or a reply. */
+  private ObjectNode whole(Descriptor type) {
+    return switch (type.getFile().getName()) {
+      case "google/protobuf/wrappers.proto" -> value(type.findFieldByName("value"));
+      case "google/protobuf/timestamp.proto",
+          "google/protobuf/duration.proto",
+          "google/protobuf/field_mask.proto" ->
+          ofType("string").put("description", type.getFullName());
+      case "google/protobuf/any.proto" -> ofType("object").put("additionalProperties", true);
+      default -> message(type);
+    };
   }
 
   private ObjectNode message(Descriptor type) {
-    if (type.getFile().getPackage().equals("google.protobuf")) {
+    if (isWellKnown(type)) {
       // Well-known types have JSON forms of their own, such as a string for a Timestamp.
       return JsonNodeFactory.instance.objectNode().put("description", type.getFullName());
     }

@@ -151,9 +151,10 @@ final class ResourceOperations {
     return calls.withUserOrAll(
         given.get("user"),
         user ->
-            calls
-                .read(list.setUser(user).build(), Consistency.STRICT)
-                .thenApply(ResourceOperations::events));
+            LargeReplies.answer(
+                request,
+                calls.read(list.setUser(user).build(), Consistency.STRICT),
+                ResourceOperations::events));
   }
 
   /** A page, or a refusal. That of a gap has only the cursor at which to resume. */

@@ -131,7 +131,7 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
   }
 
   CompletableFuture<JsonAnswer> query(Message query, Consistency consistency, Fields fields) {
-    return read(query, consistency).thenApply(reply -> answer(reply, fields));
+    return LargeReplies.answer(request, read(query, consistency), reply -> answer(reply, fields));
   }
 
   CompletableFuture<QueryReply> read(Message query, Consistency consistency) {

@@ -1,5 +1,7 @@
 package io.rialto.client.console.ops;
 
+import io.rialto.client.sdk.ReplyBudget;
+
 /** The bounds of a console. */
 public final class ConsoleLimits {
 
@@ -162,6 +164,15 @@ public final class ConsoleLimits {
 
   /** The send buffer of an event stream's socket. */
   public static final int STREAM_SOCKET_BYTES = 65_536;
+
+  /** The share of the heap for large replies that are arriving, being printed, or unread. */
+  public static final int REPLY_HEAP_PERCENT = 50;
+
+  /** A reply or an answer of at most this size does not count against that share. */
+  public static final int SMALL_REPLY_BYTES = ReplyBudget.SMALL_BYTES;
+
+  /** DISPLAY_SUMMARY commands of the API at the nodes at once, and as many of the page. */
+  public static final int SUMMARY_COMMANDS_MAX = 32;
 
   /** How long a stopping console waits for requests in flight: longer than any is tried. */
   public static final int STOP_MILLIS_MAX = 10_000;

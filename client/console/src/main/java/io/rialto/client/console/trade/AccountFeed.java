@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.cli.SummaryJson;
 import io.rialto.client.console.access.Visitors;
+import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.shape.Money;
@@ -43,8 +44,7 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
 
   private void watch(RialtoClient client, Session session) {
     try {
-      client.watch(
-          WatchRequest.newBuilder().addUsers(user).build(), reply -> send(session, json(reply)));
+      client.watch(WatchRequest.newBuilder().addUsers(user).build(), reply -> send(session, reply));
       session.close();
     } catch (RejectedException refused) {
       ObjectNode why = JsonNodeFactory.instance.objectNode().put("refused", refused.getMessage());
@@ -56,9 +56,25 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
   }
 
   /** Waits until it has gone out: of a slow page's account only the latest state matters. */
-  private static void send(Session session, ObjectNode json) {
+  private static void send(Session session, WatchReply reply) {
+    try (ReplyMemory.Lease lease = ReplyMemory.OF_PROCESS.lease()) {
+      if (hasRoom(lease, reply)) {
+        send(session, json(reply).toString());
+      } else {
+        session.close(StatusCode.TRY_AGAIN_LATER, ReplyMemory.REFUSAL, Callback.NOOP);
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Counts a reply's JSON, if it fits. */
+  static boolean hasRoom(ReplyMemory.Lease lease, WatchReply reply) {
+    return lease.tryAdd(ReplyMemory.OF_PROCESS.treeBytes(reply.getSerializedSize()));
+  }
+
+  private static void send(Session session, String json) {
     Callback.Completable sent = new Callback.Completable();
-    session.sendText(json.toString(), sent);
+    session.sendText(json, sent);
     try {
       sent.get();
     } catch (InterruptedException | ExecutionException gone) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.access.Visitors;
+import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
@@ -32,8 +33,8 @@ public record AccountPoll(Visitors visitors) implements PageCalls.Call {
     visitors.stay(
         question.token(),
         client -> {
-          try {
-            answer.complete(PageCalls.Answer.of(read(client, from)));
+          try (ReplyMemory.Lease lease = ReplyMemory.OF_PROCESS.lease()) {
+            answer.complete(PageCalls.Answer.ofRead(read(client, from, lease)));
           } catch (IOException | RuntimeException failure) {
             answer.completeExceptionally(failure);
           }
@@ -41,11 +42,12 @@ public record AccountPoll(Visitors visitors) implements PageCalls.Call {
     return answer;
   }
 
-  private static ObjectNode read(RialtoClient client, WatchRequest from) throws IOException {
+  private static ObjectNode read(RialtoClient client, WatchRequest from, ReplyMemory.Lease lease)
+      throws IOException {
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     ArrayNode messages = answer.putArray("messages");
     try {
-      client.watch(from, reply -> add(reply, messages, answer));
+      client.watch(from, reply -> add(reply, lease, messages, answer));
       throw new IOException("this console is stopping");
     } catch (CaughtUpException expected) {
       return answer;
@@ -55,7 +57,11 @@ public record AccountPoll(Visitors visitors) implements PageCalls.Call {
     }
   }
 
-  private static void add(WatchReply reply, ArrayNode messages, ObjectNode answer) {
+  private static void add(
+      WatchReply reply, ReplyMemory.Lease lease, ArrayNode messages, ObjectNode answer) {
+    if (!AccountFeed.hasRoom(lease, reply)) {
+      throw ReplyMemory.refusal();
+    }
     messages.add(AccountFeed.json(reply));
     if (!reply.getGoesOn()) {
       answer

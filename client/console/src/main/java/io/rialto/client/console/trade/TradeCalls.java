@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.SummaryCommands;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
@@ -33,6 +34,7 @@ public final class TradeCalls {
   private static final int FOUND_MAX = 20;
 
   private final Visitors visitors;
+  private final SummaryCommands summaries = new SummaryCommands();
 
   public TradeCalls(Visitors visitors) {
     this.visitors = visitors;
@@ -110,9 +112,12 @@ public final class TradeCalls {
   private CompletableFuture<Answer> command(Question question) {
     Command command = parse(question);
     String requestId = question.text("requestId");
-    return visitors
-        .begin(question.token(), client -> client.request(requestId, command))
-        .thenApply(result -> Answer.of(ReplyJson.of(command, requestId, result)));
+    String token = question.token();
+    return summaries.send(
+        command,
+        () -> visitors.begin(token, client -> client.request(requestId, command)),
+        result ->
+            CompletableFuture.completedFuture(Answer.of(ReplyJson.of(command, requestId, result))));
   }
 
   private static Command parse(Question question) {

@@ -1,9 +1,13 @@
 package io.rialto.client.console.view;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializable;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.ops.ConsoleLimits;
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -63,19 +67,37 @@ public final class History {
         .forEach(
             (id, series) -> {
               if (isShown.test(id)) {
-                put(whose.putArray(id), isDay ? series.day(end) : series.hour(end));
+                whose.putPOJO(id, new Figures(isDay ? series.day(end) : series.hour(end)));
               }
             });
     return json;
   }
 
-  private static void put(ArrayNode json, float[] figures) {
-    for (float figure : figures) {
-      if (Float.isNaN(figure)) {
-        json.addNull();
-      } else {
-        json.add(figure);
+  /** A node for each figure of 200 hosts would take 14 MB. */
+  private static final class Figures extends JsonSerializable.Base {
+    private final float[] figures;
+
+    Figures(float[] figures) {
+      this.figures = figures;
+    }
+
+    @Override
+    public void serialize(JsonGenerator json, SerializerProvider provider) throws IOException {
+      json.writeStartArray();
+      for (float figure : figures) {
+        if (Float.isNaN(figure)) {
+          json.writeNull();
+        } else {
+          json.writeNumber(figure);
+        }
       }
+      json.writeEndArray();
+    }
+
+    @Override
+    public void serializeWithType(
+        JsonGenerator json, SerializerProvider provider, TypeSerializer type) throws IOException {
+      serialize(json, provider);
     }
   }
 }

@@ -6,10 +6,10 @@ import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Locale;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -108,10 +108,32 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
 
   /** Ends the response. */
   public void write(Response response, Callback callback) {
+    tryWrite(false, () -> {}, response, callback);
+  }
+
+  /**
+   * The same, or false if there is no memory for its text; then nothing was done.
+   *
+   * @param mayRefuse whether the request changed nothing; otherwise the result is true
+   * @param before runs before the client can see the answer
+   */
+  public boolean tryWrite(
+      boolean mayRefuse, Runnable before, Response response, Callback callback) {
     if (EventSources.shouldReconnect(this, response.getRequest())) {
+      before.run();
       EventSources.askToReconnect(this, response, callback);
-      return;
+      return true;
     }
+    Optional<JsonText> text = JsonText.of(body, "\n", mayRefuse);
+    if (text.isPresent()) {
+      before.run();
+      putHead(response);
+      text.get().send(response, callback);
+    }
+    return text.isPresent();
+  }
+
+  private void putHead(Response response) {
     response.setStatus(status);
     HttpFields.Mutable headers = response.getHeaders();
     headers
@@ -122,6 +144,5 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
     } else if (kind() == CommandResult.Kind.RETRY) {
       headers.put(HttpHeader.RETRY_AFTER, retryAfterSeconds);
     }
-    Content.Sink.write(response, true, body + "\n", callback);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.sdk.RejectedException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -69,8 +69,16 @@ public final class PageCalls {
    *
    * @param token that the browser is to keep, empty to forget it, null for no change
    * @param tokenSeconds for how long; below 0 until the browser ends
+   * @param isRead whether nothing was changed, so that a large answer can be refused
    */
-  public record Answer(JsonNode body, String token, long tokenSeconds) {
+  public record Answer(JsonNode body, String token, long tokenSeconds, boolean isRead) {
+    public Answer(JsonNode body, String token, long tokenSeconds) {
+      this(body, token, tokenSeconds, false);
+    }
+
+    public static Answer ofRead(JsonNode body) {
+      return new Answer(body, null, 0, true);
+    }
 
     public static Answer of(JsonNode body) {
       return new Answer(body, null, 0);
@@ -106,13 +114,11 @@ public final class PageCalls {
     String address = RemoteAddress.of(request);
     RequestBody.read(request)
         .thenCompose(bytes -> answer(call, bytes, token, address))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                write(answer, response, callback);
-              } else {
-                refuse(failure, response, callback);
-              }
+        .thenAccept(answer -> write(answer, response, callback))
+        .exceptionally(
+            failure -> {
+              refuse(failure, response, callback);
+              return null;
             });
     return true;
   }
@@ -127,6 +133,8 @@ public final class PageCalls {
   }
 
   private void write(Answer answer, Response response, Callback callback) {
+    JsonText text =
+        JsonText.of(answer.body(), "", answer.isRead()).orElseThrow(ReplyMemory::refusal);
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, JSON_TYPE)
@@ -134,7 +142,7 @@ public final class PageCalls {
     if (answer.token() != null) {
       cookie.put(response, answer.token(), answer.tokenSeconds());
     }
-    Content.Sink.write(response, true, answer.body().toString(), callback);
+    text.send(response, callback);
   }
 
   /** Ends the response with the status of a failure; returns true. */

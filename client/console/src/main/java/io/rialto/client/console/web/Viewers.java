@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.ReplyMemory;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -77,9 +78,23 @@ public final class Viewers {
 
     private void send(Collection<String> frames) {
       if (isSending.compareAndSet(false, true)) {
+        String message = message(frames, seesMachines);
+        ReplyMemory.Lease lease = ReplyMemory.OF_PROCESS.lease();
+        // Without room a new viewer misses the last minute. One second is always sent.
+        if (frames.size() > 1 && !lease.tryAdd(2L * message.length())) {
+          message = message(List.of(latest.getLast()), seesMachines);
+        }
         session.sendText(
-            message(frames, seesMachines),
-            Callback.from(() -> isSending.set(false), failure -> leave(this)));
+            message,
+            Callback.from(
+                () -> {
+                  lease.close();
+                  isSending.set(false);
+                },
+                failure -> {
+                  lease.close();
+                  leave(this);
+                }));
       }
     }
   }
