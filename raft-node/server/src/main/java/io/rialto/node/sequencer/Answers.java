@@ -23,7 +23,7 @@ final class Answers {
   private final LargeRequests large = new LargeRequests();
   private final AnswerFigures figures = new AnswerFigures();
 
-  /** Applied entries whose answers the responder has not given yet. */
+  /** Applied entries whose answers the responder has not begun to give. */
   private final AtomicInteger entriesQueued = new AtomicInteger();
 
   private final Runnable caughtUp;
@@ -167,13 +167,14 @@ final class Answers {
       answers.add(() -> figures.answered(operations));
       if (areResults) {
         entriesQueued.incrementAndGet();
-        answers.add(this::entryAnswered);
+        // First, so that no failure of an answer skips it.
+        answers.add(0, this::entryBegun);
       }
       responder.accept(answers);
     }
   }
 
-  private void entryAnswered() {
+  private void entryBegun() {
     if (entriesQueued.getAndDecrement() == Limits.ENTRIES_UNANSWERED_MAX) {
       caughtUp.run();
     }

@@ -35,6 +35,7 @@ public final class MeasuredCap implements EntryCap {
     /** Of a full entry: the costliest command's, halved with each later entry. */
     private double share = SHARE_MAX;
 
+    private boolean isMeasured;
     private int window;
     private long windowUsedNanos;
 
@@ -44,7 +45,11 @@ public final class MeasuredCap implements EntryCap {
     }
 
     void learn(Measured entry, long nowNanos) {
-      share = Math.max(entry.share, share / 2);
+      // Duplicates say nothing of a cost. After a failover, they must not go one by one for that.
+      if (entry.executed > 0 || !isMeasured) {
+        share = Math.max(entry.share, share / 2);
+      }
+      isMeasured |= entry.executed > 0;
       int current = windowAt(nowNanos);
       if (4 * entry.executed >= current) {
         window = Math.max(current, 2 * entry.executed);
@@ -81,7 +86,7 @@ public final class MeasuredCap implements EntryCap {
 
   @Override
   public boolean admit(Waiting operation, int ahead, long nowNanos) {
-    if (operation.command() == null) {
+    if (operation.command() == null || operation.isLookup()) {
       return true;
     }
     String type = typeOf(operation);

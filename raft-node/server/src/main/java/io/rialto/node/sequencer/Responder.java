@@ -81,8 +81,8 @@ public final class Responder implements AutoCloseable {
   private static void deliverOne(Runnable answer) {
     try {
       answer.run();
-    } catch (RuntimeException e) {
-      // One caller's connection; everyone else's answers go on.
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // One caller's connection, or direct memory for it; everyone else's answers go on.
       LOG.warn("an answer could not be given", e);
     }
   }

@@ -24,7 +24,6 @@ public final class AccountCap implements EntryCap {
 
   private final ReplicatedMachine machine;
   private final Set<String> usersWithCountedOrders = new HashSet<>();
-  private boolean countsOrders;
   private boolean isEmpty;
   private long lines;
   private long orders;
@@ -35,7 +34,6 @@ public final class AccountCap implements EntryCap {
 
   @Override
   public void beginEntry() {
-    countsOrders = TradingStatus.of(machine.standing()).armed() > Limits.ENTRY_ORDERS_DUE_MAX;
     usersWithCountedOrders.clear();
     isEmpty = true;
     lines = 0;
@@ -61,7 +59,9 @@ public final class AccountCap implements EntryCap {
   private void count(Command command, int ahead) {
     String user = command.getUser();
     boolean isSummary = command.getKind() == CommandKind.DISPLAY_SUMMARY;
-    boolean maySettle = countsOrders && usersWithCountedOrders.add(user);
+    boolean maySettle =
+        TradingStatus.of(machine.standing()).armed() > Limits.ENTRY_ORDERS_DUE_MAX
+            && usersWithCountedOrders.add(user);
     if (isSummary || maySettle) {
       try (StateView view = machine.briefView()) {
         lines += isSummary ? AccountReader.lineCount(view, user) + ahead : 0;

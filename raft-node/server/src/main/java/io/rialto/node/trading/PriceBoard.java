@@ -3,14 +3,17 @@ package io.rialto.node.trading;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.ops.Limits;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,7 +31,9 @@ final class PriceBoard {
   private final Map<String, Long> appliedTimes = new ConcurrentHashMap<>();
   private final AtomicLong logTimeMillis = new AtomicLong();
   private final Map<String, Submitted> submitted = new HashMap<>();
-  private final Map<String, FreshQuote> fresh = new LinkedHashMap<>();
+
+  /** The schedule fetches on while a quote waits, and every price may fill an order. */
+  private final Map<String, Queue<FreshQuote>> fresh = new LinkedHashMap<>();
 
   private final UnaryOperator<String> stockOf;
   private long sweptAtMillis;
@@ -90,7 +95,7 @@ final class PriceBoard {
   }
 
   void addFresh(FreshQuote quote) {
-    fresh.put(quote.quote().getSymbol(), quote);
+    fresh.computeIfAbsent(quote.quote().getSymbol(), first -> new ArrayDeque<>(1)).add(quote);
   }
 
   /** Whether a new quote waits for an entry. */
@@ -98,13 +103,20 @@ final class PriceBoard {
     return fresh.containsKey(symbol);
   }
 
-  /** Takes new quotes off the board for an entry, as many as one may hold. */
-  List<FreshQuote> pollFresh() {
+  /**
+   * Takes the oldest new quote of each symbol that fits off the board, as many as an entry holds.
+   */
+  List<FreshQuote> pollFresh(Predicate<String> fits) {
     List<FreshQuote> taken = new ArrayList<>();
-    Iterator<FreshQuote> quotes = fresh.values().iterator();
-    while (quotes.hasNext() && taken.size() < Limits.ENTRY_QUOTES_MAX) {
-      taken.add(quotes.next());
-      quotes.remove();
+    Iterator<Queue<FreshQuote>> symbols = fresh.values().iterator();
+    while (symbols.hasNext() && taken.size() < Limits.ENTRY_QUOTES_MAX) {
+      Queue<FreshQuote> quotes = symbols.next();
+      if (fits.test(quotes.element().quote().getSymbol())) {
+        taken.add(quotes.remove());
+      }
+      if (quotes.isEmpty()) {
+        symbols.remove();
+      }
     }
     return taken;
   }
@@ -124,9 +136,9 @@ final class PriceBoard {
     return useful;
   }
 
-  /** Whether an entry ahead in the pipeline has a quote. */
-  boolean hasSubmitted() {
-    return !submitted.isEmpty();
+  /** Whether an entry ahead in the pipeline has a quote of the stock. */
+  boolean isSubmitted(String symbol) {
+    return submitted.containsKey(stockOf.apply(symbol));
   }
 
   /** The entry has been applied, and {@link #applied} has seen it. */

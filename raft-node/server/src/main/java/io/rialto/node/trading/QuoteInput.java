@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -199,10 +200,7 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void supply(EntryBuilder entry, long entryNumber, long logTime) {
     finalAnswers.supply(entry);
-    if (mayFireTooMuch()) {
-      return;
-    }
-    for (FreshQuote fresh : prices.pollFresh()) {
+    for (FreshQuote fresh : prices.pollFresh(fitsOneEntry())) {
       if (prices.admit(fresh, entryNumber, logTime)) {
         fresh.addTo(entry);
       }
@@ -215,11 +213,24 @@ public final class QuoteInput implements ExternalInput {
     }
   }
 
-  /** A quote first fires all that its symbol's previous one has left, in a single entry. */
-  private boolean mayFireTooMuch() {
-    TradingStatus status = TradingStatus.of(machine.standing());
-    return status.armed() > Limits.ENTRY_ORDERS_DUE_MAX
-        && (status.isFiring() || prices.hasSubmitted());
+  /**
+   * A quote first fires all that its stock's previous one has left, in a single entry. So it waits
+   * while that would take the entry beyond its limit; entries follow at once meanwhile.
+   */
+  private Predicate<String> fitsOneEntry() {
+    AtomicLong orders = new AtomicLong();
+    return symbol -> {
+      TradingStatus status = TradingStatus.of(machine.standing());
+      boolean isQuoteAhead = prices.isSubmitted(symbol);
+      if (status.armed() <= Limits.ENTRY_ORDERS_DUE_MAX || !(status.isFiring() || isQuoteAhead)) {
+        return true;
+      }
+      long left =
+          machine.withMachine(chassis -> PriceReader.leftToFire(chassis, symbol, isQuoteAhead));
+      boolean fits = orders.get() + left <= Limits.ENTRY_ORDERS_DUE_MAX;
+      orders.addAndGet(fits ? left : 0);
+      return fits;
+    };
   }
 
   @Override

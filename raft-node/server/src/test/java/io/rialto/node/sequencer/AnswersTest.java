@@ -36,7 +36,7 @@ class AnswersTest {
     }
     assertThat(slow.isBehind()).isTrue();
 
-    queued.get(0).stream().skip(1).forEach(Runnable::run);
+    queued.get(0).get(0).run();
 
     assertThat(slow.isBehind()).isFalse();
     assertThat(wakes).hasValue(1);

@@ -57,6 +57,13 @@ class MeasuredCapTest {
   }
 
   @Test
+  void duplicatesDoNotLowerAMeasuredCost() {
+    entries(5, "Post", A_TENTH);
+
+    assertThat(entries(5, "Post", Cost.NONE)).containsOnly(5);
+  }
+
+  @Test
   void aNewJarIsMeasuredAgain() {
     entries(10, "Post", CHEAP);
     cap.forget();

@@ -4,12 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.proto.quotes.SignedQuote;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PriceBoardTest {
   private static final long NOW = 1_790_000_000_000L;
+
+  @Test
+  void aQuoteThatWaitsIsNotReplacedAndDelaysNoOtherSymbol() {
+    PriceBoard board = new PriceBoard(symbol -> symbol);
+    FreshQuote first = quote("ABC", 1);
+    FreshQuote second = quote("ABC", 2);
+    FreshQuote other = quote("XYZ", 3);
+    List.of(first, second, other).forEach(board::addFresh);
+
+    assertThat(board.pollFresh(symbol -> !symbol.equals("ABC"))).containsExactly(other);
+    assertThat(board.pollFresh(any -> true)).containsExactly(first);
+    assertThat(board.pollFresh(any -> true)).containsExactly(second);
+    assertThat(board.isFresh("ABC")).isFalse();
+  }
+
+  private static FreshQuote quote(String symbol, long cents) {
+    return new FreshQuote(
+        SignedQuote.newBuilder().setSymbol(symbol).setPriceCents(cents).build(), null);
+  }
 
   @Test
   void onlyQuotesThatExpiredLongAgoAreForgotten() {

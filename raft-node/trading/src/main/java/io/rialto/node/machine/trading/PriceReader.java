@@ -38,6 +38,15 @@ public final class PriceReader {
     return ((TradingMachine) chassis.machine()).isArmed(symbol);
   }
 
+  /**
+   * How many orders and triggers the stock's latest quote may not have fired yet, at most.
+   *
+   * @param isQuoteAhead whether that quote is in an entry that is yet to be applied
+   */
+  public static long leftToFire(Chassis chassis, String symbol, boolean isQuoteAhead) {
+    return ((TradingMachine) chassis.machine()).leftToFire(symbol, isQuoteAhead);
+  }
+
   /** Whether the symbol has a quote of any age, from after its last split. */
   public static boolean hasPrice(StateReader state, String symbol) {
     HeldQuote quote = QuoteBoard.newest(state, symbol);

@@ -143,6 +143,10 @@ final class Settlement {
     return !rounds.isEmpty();
   }
 
+  boolean isFiring(String symbol) {
+    return rounds.of(symbol) != null;
+  }
+
   /** Whether something is due that this entry leaves to the next one. */
   boolean isMoreDue(Moment moment) {
     return !rounds.isEmpty() || pending.isDue(moment) || orders.isExpiryDue(moment);

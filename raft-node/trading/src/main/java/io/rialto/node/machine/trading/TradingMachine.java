@@ -217,6 +217,13 @@ public final class TradingMachine implements Machine {
         : triggers.isArmed(symbol);
   }
 
+  long leftToFire(String symbol, boolean isQuoteAhead) {
+    return triggers.spellingsOf(symbol).stream()
+        .filter(spelling -> isQuoteAhead || settlement.isFiring(spelling))
+        .mapToLong(triggers::sizeOf)
+        .sum();
+  }
+
   boolean mayBeRespelled(String symbol) {
     return quotes.isDropped(symbol) && !quotes.spellingOf(symbol).equals(symbol);
   }

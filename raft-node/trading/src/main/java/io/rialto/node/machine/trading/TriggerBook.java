@@ -142,6 +142,12 @@ final class TriggerBook {
     return spellings;
   }
 
+  /** The symbol must be armed. */
+  int sizeOf(String symbol) {
+    Triggers triggers = bySymbol.get(symbol);
+    return triggers.sorted.size() + triggers.unsorted.size();
+  }
+
   boolean hasNextPriceOrders(String symbol) {
     return isArmed(symbol) && bySymbol.get(symbol).withWindow > 0;
   }
