@@ -5,11 +5,14 @@ import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.proto.trading.ResultCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -52,7 +55,7 @@ final class LargeReplies {
       BooleanSupplier isAbandoned,
       Function<R, JsonAnswer> answer) {
     ReplyMemory.Lease lease = ReplyMemory.OF_PROCESS.lease();
-    CompletableFuture<R> turn = new CompletableFuture<>();
+    CompletableFuture<Optional<R>> turn = new CompletableFuture<>();
     CompletableFuture<?> unused =
         read.thenAccept(reply -> giveTurn(reply, lease, turn))
             .exceptionally(
@@ -60,27 +63,34 @@ final class LargeReplies {
                   turn.completeExceptionally(failure);
                   return null;
                 });
+    Predicate<R> hasRoom =
+        reply -> !isAbandoned.getAsBoolean() && lease.tryAdd(parsedBytes.applyAsLong(reply));
     return turn.thenApply(
-        reply ->
-            isSmall(reply)
-                    || (!isAbandoned.getAsBoolean() && lease.tryAdd(parsedBytes.applyAsLong(reply)))
-                ? answer.apply(reply)
-                : refusal());
+        given ->
+            given
+                .filter(reply -> isSmall(reply) || hasRoom.test(reply))
+                .map(answer)
+                .orElseGet(LargeReplies::refusal));
   }
 
   private static <R extends MessageLite> void giveTurn(
-      R reply, ReplyMemory.Lease lease, CompletableFuture<R> turn) {
+      R reply, ReplyMemory.Lease lease, CompletableFuture<Optional<R>> turn) {
     if (isSmall(reply)) {
-      turn.complete(reply);
+      turn.complete(Optional.of(reply));
       return;
     }
     // The SDK has admitted these bytes, and stops counting them after this call.
     lease.add(reply.getSerializedSize());
-    (reply.getSerializedSize() < LARGEST_BYTES_MIN ? LARGE : LARGEST)
+    boolean isLargest = reply.getSerializedSize() >= LARGEST_BYTES_MIN;
+    long endNanos =
+        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ConsoleLimits.CALL_MILLIS_MAX);
+    (isLargest ? LARGEST : LARGE)
         .execute(
             () -> {
               try (lease) {
-                turn.complete(reply);
+                // Each of the largest can take a second, so a full queue would take minutes.
+                boolean isOverdue = isLargest && System.nanoTime() - endNanos > 0;
+                turn.complete(isOverdue ? Optional.empty() : Optional.of(reply));
               }
             });
   }
