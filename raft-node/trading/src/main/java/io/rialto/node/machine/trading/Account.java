@@ -42,6 +42,7 @@ final class Account {
   private boolean inUse;
   private boolean changed;
   private AuditedUser audited;
+  private long weighedBytes;
 
   Account(
       UserRows rows,
@@ -233,6 +234,24 @@ final class Account {
   /** How many holdings, pending orders, amounts and triggers there are. */
   long rowCount() {
     return holdings.count() + pending.count() + standing.count();
+  }
+
+  /** The heap that its holdings, amounts and triggers took at the latest {@link #weigh}. */
+  long weighedBytes() {
+    return weighedBytes;
+  }
+
+  /** Brings that up to date, and returns by how much it has grown. */
+  long weigh() {
+    long before = weighedBytes;
+    weighedBytes = holdings.heapBytes() + standing.heapBytes();
+    return weighedBytes - before;
+  }
+
+  /** Frees that heap. Pending orders stay: the leader bounds them, and they are read only whole. */
+  void unload() {
+    holdings.unload();
+    standing.unload();
   }
 
   /** How many amounts and triggers there are, of both sides. */

@@ -17,9 +17,15 @@ import java.util.function.Consumer;
 final class AccountBatches implements StateReader {
   private static final int ACCOUNTS_PER_BATCH = 250;
 
+  /** A batch ends with the account in which it reaches so many. */
+  static final int HOLDINGS_PER_BATCH = 10_000;
+
   private final StateReader state;
   private final TreeMap<byte[], byte[]> accounts = new TreeMap<>(Arrays::compareUnsigned);
   private final TreeMap<byte[], byte[]> holdings = new TreeMap<>(Arrays::compareUnsigned);
+
+  /** The first key behind the batch. */
+  private byte[] end;
 
   AccountBatches(StateReader state) {
     this.state = state;
@@ -29,19 +35,30 @@ final class AccountBatches implements StateReader {
   void forEachUser(Consumer<String> visitor) {
     byte[] from = {};
     while (readAccounts(from)) {
-      byte[] to = Keys.userEnd(new RowDecoder(accounts.lastKey()).textToEnd());
-      holdings.clear();
-      state.scan(
-          Table.HOLDINGS,
-          from,
-          to,
-          (key, row) -> {
-            holdings.put(key.clone(), row.clone());
-            return true;
-          });
+      readHoldings(from);
       accounts.keySet().forEach(key -> visitor.accept(new RowDecoder(key).textToEnd()));
-      from = to;
+      from = end;
     }
+  }
+
+  private void readHoldings(byte[] from) {
+    holdings.clear();
+    end = Keys.userEnd(new RowDecoder(accounts.lastKey()).textToEnd());
+    state.scan(
+        Table.HOLDINGS,
+        from,
+        end,
+        (key, row) -> {
+          if (Arrays.compareUnsigned(key, end) >= 0) {
+            return false;
+          }
+          holdings.put(key.clone(), row.clone());
+          if (holdings.size() == HOLDINGS_PER_BATCH) {
+            end = Keys.userEnd(new RowDecoder(key).textToZero());
+          }
+          return true;
+        });
+    accounts.tailMap(end).clear();
   }
 
   private boolean readAccounts(byte[] from) {

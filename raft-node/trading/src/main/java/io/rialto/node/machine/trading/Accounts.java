@@ -12,6 +12,9 @@ import java.util.List;
  * The accounts in use: loaded when met, kept in memory up to a bound, those that were unused for
  * longest packed first and given up later, and only between entries. What is kept never influences
  * a result: rows hold everything.
+ *
+ * <p>Their holdings, amounts and triggers have a bound in bytes, which holds within an entry too.
+ * Rules work on one account at a time, so each is weighed when the next is asked for.
  */
 final class Accounts {
 
@@ -22,6 +25,9 @@ final class Accounts {
 
   /** A row takes about 100 bytes as objects, so large accounts add 40 % to the packed ones. */
   private static final int PACKED_BYTES_PER_LARGE_ROW = 256;
+
+  /** Unloading passes over all cached accounts, which must be worth it in any heap. */
+  private static final int LOADED_BYTES_PER_ACCOUNT_MIN = 1_024;
 
   /** Is told of an account while its rows are still those of the previous entry. */
   interface Observer {
@@ -45,6 +51,14 @@ final class Accounts {
   private long largeRowsLeft;
   private final PackedAccounts packed;
 
+  private final long loadedBytesMax;
+
+  /** What those in {@link #accounts} were weighed at. */
+  private long loadedBytes;
+
+  /** The one that may have grown since it was weighed; null if there is none. */
+  private Account latest;
+
   private final List<Account> inUse = new ArrayList<>();
 
   /** Where one account after the other is written. */
@@ -57,6 +71,8 @@ final class Accounts {
     this.cachedMax = cachedMax;
     packed = new PackedAccounts(packedBytesMax);
     largeRowsLeft = packedBytesMax / PACKED_BYTES_PER_LARGE_ROW;
+    loadedBytesMax =
+        Math.max(packedBytesMax * 2 / 3, (long) cachedMax * LOADED_BYTES_PER_ACCOUNT_MIN);
   }
 
   void observeBy(Observer other) {
@@ -74,6 +90,7 @@ final class Accounts {
 
   /** The same, not to be changed. The observer is not told, so only some replicas may call it. */
   Account peek(String user) {
+    weighLatest();
     Account account = accounts.get(user);
     if (account == null) {
       account = load(rowsOf(user));
@@ -81,8 +98,24 @@ final class Accounts {
         return null;
       }
       accounts.put(user, account);
+      loadedBytes += account.weighedBytes();
     }
+    latest = account;
     return account;
+  }
+
+  /** Beyond the bound, unloads those that were unused for longest until a quarter of it is free. */
+  private void weighLatest() {
+    loadedBytes += latest == null ? 0 : latest.weigh();
+    latest = null;
+    if (loadedBytes > loadedBytesMax) {
+      Iterator<Account> unusedForLongest = accounts.values().iterator();
+      while (loadedBytes > loadedBytesMax * 3 / 4) {
+        Account account = unusedForLongest.next();
+        account.unload();
+        loadedBytes += account.weigh();
+      }
+    }
   }
 
   /** The account of a user who must exist, because an order of theirs does. */
@@ -114,6 +147,7 @@ final class Accounts {
       account.countDepositsFromNow();
     }
     accounts.put(user, account);
+    latest = account;
     slots.add(user);
     touch(account);
     return account;
@@ -121,6 +155,7 @@ final class Accounts {
 
   /** Checks and writes every account that the entry has used; packs those beyond the bound. */
   void endEntry(Trail trail) {
+    weighLatest();
     // An entry that fills the cache by itself has its accounts packed in the same pass.
     boolean isCacheTooSmall = inUse.size() > cachedMax;
     for (Account account : inUse) {
@@ -138,6 +173,7 @@ final class Accounts {
   }
 
   private void evict(Account account) {
+    loadedBytes -= account.weighedBytes();
     if (account.rowCount() <= SMALL_ROWS_MAX) {
       packed.put(account);
       return;

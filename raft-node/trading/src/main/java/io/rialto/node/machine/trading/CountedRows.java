@@ -11,6 +11,12 @@ import io.rialto.node.machine.rows.Table;
  * @param <T> the rows in memory
  */
 abstract class CountedRows<T> {
+  /** Of more rows than this, a command that needs one does not read the others. */
+  static final int READ_TOGETHER_MAX = 256;
+
+  /** About what a row takes as objects. */
+  static final int ROW_HEAP_BYTES = 128;
+
   final UserRows rows;
   private final String what;
   private long count;
@@ -71,6 +77,32 @@ abstract class CountedRows<T> {
       packed = null;
     }
     return held;
+  }
+
+  /**
+   * Whether single rows are read and written without {@link #held}. Never where changes are written
+   * nowhere, because only memory has those.
+   */
+  final boolean isUsedByRow() {
+    return held == null && packed == null && count > READ_TOGETHER_MAX && !rows.isCopy();
+  }
+
+  /** Counts rows that came or went while it {@link #isUsedByRow}. */
+  final void changedBy(int more) {
+    count += more;
+  }
+
+  /** About the heap that {@link #unload} frees. */
+  final long heapBytes() {
+    return held != null ? count * ROW_HEAP_BYTES : packed == null ? 0 : packed.length;
+  }
+
+  /**
+   * Forgets what was read. Every change is in the rows at once, so this is safe within an entry.
+   */
+  final void unload() {
+    held = null;
+    packed = null;
   }
 
   /** Throws if what was read is not what the account's row says. */

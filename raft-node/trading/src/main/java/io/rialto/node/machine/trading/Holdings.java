@@ -40,6 +40,10 @@ final class Holdings extends CountedRows<SymbolMap<Holding>> {
   }
 
   Holding of(String symbol) {
+    if (isUsedByRow()) {
+      byte[] row = rows.reader().get(Table.HOLDINGS, TradingKeys.holding(rows.user(), symbol));
+      return row == null ? Holding.NONE : Holding.decode(row);
+    }
     Holding found = isEmpty() ? null : held().get(symbol);
     return found == null ? Holding.NONE : found;
   }
@@ -47,14 +51,18 @@ final class Holdings extends CountedRows<SymbolMap<Holding>> {
   void put(String symbol, Holding holding) {
     byte[] key = TradingKeys.holding(rows.user(), symbol);
     Holding before;
+    if (isUsedByRow()) {
+      before = of(symbol);
+      changedBy((holding.isEmpty() ? 0 : 1) - (before.isEmpty() ? 0 : 1));
+    } else {
+      before = holding.isEmpty() ? held().remove(symbol) : held().put(symbol, holding);
+      changed();
+    }
     if (holding.isEmpty()) {
-      before = held().remove(symbol);
       rows.sink().delete(Table.HOLDINGS, key);
     } else {
-      before = held().put(symbol, holding);
       rows.sink().put(Table.HOLDINGS, key, holding.encode());
     }
-    changed();
     shares += holding.total() - (before == null ? 0 : before.total());
   }
 

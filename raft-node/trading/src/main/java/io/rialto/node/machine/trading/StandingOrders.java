@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
@@ -21,6 +22,13 @@ final class StandingOrders extends CountedRows<Sides<SymbolMap<StandingOrder>>> 
 
   /** The symbol's order; null if there is none. */
   StandingOrder of(Side side, String symbol) {
+    if (isUsedByRow()) {
+      byte[] key = TradingKeys.standing(rows.user(), side, symbol);
+      byte[] row = rows.reader().get(Table.STANDING, key);
+      return row == null
+          ? null
+          : StandingOrder.decode(new RowDecoder(key, Keys.userStart(rows.user()).length), row);
+    }
     return isEmpty() ? null : held().of(side).get(symbol);
   }
 
@@ -31,18 +39,28 @@ final class StandingOrders extends CountedRows<Sides<SymbolMap<StandingOrder>>> 
 
   /** Adds one; the side and symbol has none so far. */
   void add(StandingOrder order) {
-    if (held().of(order.side()).put(order.symbol(), order) != null) {
+    if (of(order.side(), order.symbol()) != null) {
       throw new IllegalStateException("a second amount or trigger: " + order);
     }
-    changed();
+    if (isUsedByRow()) {
+      changedBy(1);
+    } else {
+      held().of(order.side()).put(order.symbol(), order);
+      changed();
+    }
     rows.sink().put(Table.STANDING, key(order), order.encode());
   }
 
   void remove(StandingOrder order) {
-    if (!order.equals(held().of(order.side()).remove(order.symbol()))) {
+    if (!order.equals(of(order.side(), order.symbol()))) {
       throw new IllegalStateException("no such amount or trigger: " + order);
     }
-    changed();
+    if (isUsedByRow()) {
+      changedBy(-1);
+    } else {
+      held().of(order.side()).remove(order.symbol());
+      changed();
+    }
     rows.sink().delete(Table.STANDING, key(order));
   }
 

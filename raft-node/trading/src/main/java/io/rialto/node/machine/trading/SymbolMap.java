@@ -62,6 +62,9 @@ final class SymbolMap<V> {
     System.arraycopy(values, place + 1, values, place, size - place);
     symbols[size] = null;
     values[size] = null;
+    if (size > ROOM_AT_FIRST && size < symbols.length / 4) {
+      resize();
+    }
     return before;
   }
 
@@ -88,11 +91,15 @@ final class SymbolMap<V> {
     return (V) values[place];
   }
 
+  private void resize() {
+    int room = size + (size >> 1);
+    symbols = Arrays.copyOf(symbols, room);
+    values = Arrays.copyOf(values, room);
+  }
+
   private void insert(int place, String symbol, V value) {
     if (size == symbols.length) {
-      int room = size + (size >> 1);
-      symbols = Arrays.copyOf(symbols, room);
-      values = Arrays.copyOf(values, room);
+      resize();
     }
     System.arraycopy(symbols, place, symbols, place + 1, size - place);
     System.arraycopy(values, place, values, place + 1, size - place);

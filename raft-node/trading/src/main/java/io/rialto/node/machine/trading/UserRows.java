@@ -27,6 +27,11 @@ record UserRows(String user, StateReader reader, RowSink sink) {
     return new UserRows(user, reader, RowSink.NOWHERE);
   }
 
+  /** Whether changes are written nowhere. */
+  boolean isCopy() {
+    return sink.equals(RowSink.NOWHERE);
+  }
+
   /** Visits the user's rows of a table, in key order. */
   void scan(Table table, Visitor visitor) {
     byte[] from = Keys.userStart(user);
