@@ -3,12 +3,21 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.TreeSet;
 
 /** A user's pending buys and sells, each a stack with the newest first. */
-final class PendingOrders extends CountedRows<Sides<ArrayDeque<PendingOrder>>> {
+final class PendingOrders extends CountedRows<Sides<TreeSet<PendingOrder>>> {
+
+  /** Ids grow with the orders, and are 0 for the oldest: those from before storage format 6. */
+  private static final Comparator<PendingOrder> NEWEST_FIRST =
+      (one, other) -> {
+        int order = Long.compare(other.id(), one.id());
+        order = order == 0 ? Long.compare(other.index(), one.index()) : order;
+        return order == 0 ? Integer.compare(other.place(), one.place()) : order;
+      };
 
   PendingOrders(UserRows rows, long count) {
     super(rows, "pending orders", count);
@@ -22,22 +31,19 @@ final class PendingOrders extends CountedRows<Sides<ArrayDeque<PendingOrder>>> {
 
   /** The order that ends last; null if there is none. */
   PendingOrder newest(Side side) {
-    return isEmpty() ? null : held().of(side).peekFirst();
+    return newestFirst(side).isEmpty() ? null : held().of(side).first();
   }
 
-  /** The order with this id; null if there is none. Ids grow with the orders. */
+  /** The order with this id; null if there is none. */
   PendingOrder named(Side side, long id) {
-    for (PendingOrder order : newestFirst(side)) {
-      if (order.id() <= id) {
-        return order.id() == id ? order : null;
-      }
-    }
-    return null;
+    PendingOrder justNewer = new PendingOrder(side, Long.MAX_VALUE, 0, "", 0, 0, 0, 0, id);
+    PendingOrder order = isEmpty() ? null : held().of(side).higher(justNewer);
+    return order != null && order.id() == id ? order : null;
   }
 
   /** The order that ends first; null if there is none. */
   PendingOrder oldest(Side side) {
-    return isEmpty() ? null : held().of(side).peekLast();
+    return newestFirst(side).isEmpty() ? null : held().of(side).last();
   }
 
   /** Good until one comes or goes. */
@@ -47,18 +53,13 @@ final class PendingOrders extends CountedRows<Sides<ArrayDeque<PendingOrder>>> {
 
   /** Adds one that ends after all others. */
   void add(PendingOrder order) {
-    held().of(order.side()).addFirst(order);
+    held().of(order.side()).add(order);
     changed();
     rows.sink().put(Table.PENDING, TradingKeys.pending(rows.user(), order), order.encode());
   }
 
   void remove(PendingOrder order) {
-    ArrayDeque<PendingOrder> orders = held().of(order.side());
-    boolean removed =
-        order.equals(orders.peekFirst())
-            ? orders.removeFirstOccurrence(order)
-            : orders.removeLastOccurrence(order);
-    if (!removed) {
+    if (!held().of(order.side()).remove(order)) {
       throw new IllegalStateException("no such order: " + order);
     }
     changed();
@@ -71,37 +72,37 @@ final class PendingOrders extends CountedRows<Sides<ArrayDeque<PendingOrder>>> {
   }
 
   @Override
-  Sides<ArrayDeque<PendingOrder>> none() {
-    return new Sides<>(new ArrayDeque<>(1), new ArrayDeque<>(1));
+  Sides<TreeSet<PendingOrder>> none() {
+    return new Sides<>(new TreeSet<>(NEWEST_FIRST), new TreeSet<>(NEWEST_FIRST));
   }
 
   @Override
-  UserRows.Visitor into(Sides<ArrayDeque<PendingOrder>> empty) {
+  UserRows.Visitor into(Sides<TreeSet<PendingOrder>> empty) {
     return (key, value) -> {
       PendingOrder order = PendingOrder.decode(key, value);
-      empty.of(order.side()).addFirst(order);
+      empty.of(order.side()).add(order);
     };
   }
 
   @Override
-  void pack(Sides<ArrayDeque<PendingOrder>> some, RowEncoder to) {
+  void pack(Sides<TreeSet<PendingOrder>> some, RowEncoder to) {
     Sides.pack(some.buys(), some.sells(), PendingOrder::pack, to);
   }
 
   @Override
-  Sides<ArrayDeque<PendingOrder>> unpack(RowDecoder packed, long count) {
-    Sides<ArrayDeque<PendingOrder>> some = none();
-    Sides.unpack(packed, count, side -> some.of(side).addLast(PendingOrder.unpack(packed, side)));
+  Sides<TreeSet<PendingOrder>> unpack(RowDecoder packed, long count) {
+    Sides<TreeSet<PendingOrder>> some = none();
+    Sides.unpack(packed, count, side -> some.of(side).add(PendingOrder.unpack(packed, side)));
     return some;
   }
 
   @Override
-  long size(Sides<ArrayDeque<PendingOrder>> some) {
+  long size(Sides<TreeSet<PendingOrder>> some) {
     return (long) some.buys().size() + some.sells().size();
   }
 
   @Override
-  Sides<ArrayDeque<PendingOrder>> copyOf(Sides<ArrayDeque<PendingOrder>> some) {
-    return new Sides<>(some.buys().clone(), some.sells().clone());
+  Sides<TreeSet<PendingOrder>> copyOf(Sides<TreeSet<PendingOrder>> some) {
+    return new Sides<>(new TreeSet<>(some.buys()), new TreeSet<>(some.sells()));
   }
 }
