@@ -149,6 +149,7 @@ record DataDirectory(
         () -> identity.life() != 0 ? identity.life() : membership.cluster().restoredIncarnation(),
         transport,
         recoveryPassword,
-        path);
+        path,
+        Runtime.getRuntime().maxMemory());
   }
 }

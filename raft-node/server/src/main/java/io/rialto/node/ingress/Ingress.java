@@ -13,6 +13,7 @@ import io.rialto.node.ingress.peers.LeaderBarrier;
 import io.rialto.node.ingress.peers.PeerService;
 import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.CommandGate;
+import io.rialto.node.ingress.policy.HeapGate;
 import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
@@ -87,7 +88,10 @@ public final class Ingress implements AutoCloseable {
     access = new AccessControl(peers, sequencer, options, port.callThreads());
 
     queryThreads = new QueryThreads(options.clock()::nanos);
-    CommandGate gate = new CommandGate(machine, adapter, leaders, port.refusals(), options.clock());
+    HeapGate heap =
+        new HeapGate(machine, adapter.heapShares(), options.heapBytes(), options.clock());
+    CommandGate gate =
+        new CommandGate(machine, adapter, leaders, port.refusals(), heap, options.clock());
     ArchiveReporter reporter =
         new ArchiveReporter(machine, sequencer, leaders, peers.connections());
     archive =

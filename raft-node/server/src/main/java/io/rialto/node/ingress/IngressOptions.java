@@ -22,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param transport how this node speaks with others
  * @param recoveryPassword with which root is to come in once this node leads
  * @param dataDirectory the node's, where archive objects are cached
+ * @param heapBytes of which parts of the state get their shares
  */
 public record IngressOptions(
     String nodeId,
@@ -31,7 +32,8 @@ public record IngressOptions(
     LongSupplier recoveredFor,
     Transport transport,
     Optional<String> recoveryPassword,
-    Path dataDirectory) {
+    Path dataDirectory,
+    long heapBytes) {
 
   /** In plain text, and without a data directory of its own. */
   public IngressOptions(
@@ -39,7 +41,8 @@ public record IngressOptions(
       InetSocketAddress listen,
       Map<String, String> endpoints,
       NodeClock clock,
-      long recoveredFor) {
+      long recoveredFor,
+      long heapBytes) {
     this(
         nodeId,
         listen,
@@ -48,6 +51,7 @@ public record IngressOptions(
         () -> recoveredFor,
         Transport.plainText(),
         Optional.empty(),
-        Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()));
+        Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()),
+        heapBytes);
   }
 }

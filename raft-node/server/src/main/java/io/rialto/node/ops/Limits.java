@@ -178,6 +178,17 @@ public final class Limits {
   /** About the bytes of one ReplyBatch; a single larger reply goes by itself. */
   public static final int REPLY_BATCH_BYTES_MAX = 256 * 1024;
 
+  // State in the heap. Beyond its share, the leader refuses the commands that would add to it.
+
+  /** Armed triggers and open orders. */
+  public static final int TRIGGERS_HEAP_PERCENT = 15;
+
+  /** Buys and sells that wait for their commit. */
+  public static final int PENDING_HEAP_PERCENT = 12;
+
+  /** The index of the replies that sessions retain. */
+  public static final int REPLIES_HEAP_PERCENT = 5;
+
   // Log entries.
 
   /** Operations in one log entry. */

@@ -2,6 +2,7 @@ package io.rialto.node.trading;
 
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.adapter.AskedQuery;
+import io.rialto.node.ingress.adapter.HeapShare;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
@@ -92,6 +93,11 @@ public final class TradingAdapter implements MachineAdapter {
   @Override
   public EntryCap newEntryCap() {
     return new AccountCap(machine);
+  }
+
+  @Override
+  public List<HeapShare<Command>> heapShares() {
+    return OrderShares.of(machine);
   }
 
   @Override

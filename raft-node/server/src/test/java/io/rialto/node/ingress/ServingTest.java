@@ -135,7 +135,12 @@ class ServingTest {
     TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
-            "n2", new InetSocketAddress("127.0.0.1", port), Map.of(), NodeClock.SYSTEM, 0);
+            "n2",
+            new InetSocketAddress("127.0.0.1", port),
+            Map.of(),
+            NodeClock.SYSTEM,
+            0,
+            TestNode.HEAP_BYTES);
 
     try (Ingress second =
         new Ingress(

@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** An ingress on a port, over a machine of its own, with a scripted quote proxy, and a caller. */
 public final class TestNode implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final long HEAP_BYTES = 512L << 20;
 
   public final LocalMachine machine;
   public final ScriptedQuoteProxy proxy = new ScriptedQuoteProxy("key1");
@@ -81,7 +82,7 @@ public final class TestNode implements AutoCloseable {
       NodeClock clock,
       Collection<LogEntry> restored,
       long recoveredFor) {
-    this(new LocalMachine(nodeId), nodeId, endpoints, clock, restored, recoveredFor);
+    this(new LocalMachine(nodeId), nodeId, endpoints, clock, restored, recoveredFor, HEAP_BYTES);
   }
 
   /** A node that leads, with another machine. */
@@ -92,11 +93,31 @@ public final class TestNode implements AutoCloseable {
         new ConcurrentHashMap<>(),
         NodeClock.SYSTEM,
         restored,
-        0);
+        0,
+        HEAP_BYTES);
   }
 
   public TestNode(HostedMachine blueprint, NodeClock clock) {
-    this(new LocalMachine("n1", blueprint), "n1", new ConcurrentHashMap<>(), clock, List.of(), 0);
+    this(
+        new LocalMachine("n1", blueprint),
+        "n1",
+        new ConcurrentHashMap<>(),
+        clock,
+        List.of(),
+        0,
+        HEAP_BYTES);
+  }
+
+  /** A node that leads, and takes its heap to be of this size. */
+  public static TestNode withHeap(long bytes) {
+    return new TestNode(
+        new LocalMachine("n1"),
+        "n1",
+        new ConcurrentHashMap<>(),
+        NodeClock.SYSTEM,
+        List.of(),
+        0,
+        bytes);
   }
 
   private TestNode(
@@ -105,7 +126,8 @@ public final class TestNode implements AutoCloseable {
       Map<String, String> endpoints,
       NodeClock clock,
       Collection<LogEntry> restored,
-      long recoveredFor) {
+      long recoveredFor,
+      long heapBytes) {
     this.machine = machine;
     restored.forEach(entry -> machine.submit(entry).join());
     try {
@@ -115,7 +137,12 @@ public final class TestNode implements AutoCloseable {
           new TradingOptions(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys), SymbolRules.COURSE);
       IngressOptions options =
           new IngressOptions(
-              nodeId, new InetSocketAddress("127.0.0.1", 0), endpoints, clock, recoveredFor);
+              nodeId,
+              new InetSocketAddress("127.0.0.1", 0),
+              endpoints,
+              clock,
+              recoveredFor,
+              heapBytes);
 
       Files.delete(keys);
       ingress =

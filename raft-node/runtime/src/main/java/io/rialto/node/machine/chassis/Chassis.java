@@ -184,7 +184,8 @@ public final class Chassis {
         codeDigest,
         access.changedIndex(),
         machine.status(),
-        clock);
+        clock,
+        sessions.replyIndexBytes());
   }
 
   /** Where the machine stands. */

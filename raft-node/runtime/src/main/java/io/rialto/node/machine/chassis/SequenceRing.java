@@ -18,6 +18,9 @@ final class SequenceRing {
   /** The slots that one sequence beyond the reach earns the ring. */
   private static final int SLOTS_PER_SEQUENCE = 4;
 
+  /** A map entry and its two boxes. */
+  private static final int BEYOND_HEAP_BYTES = 88;
+
   /** By the sequence's lowest bits; 0 where nothing is recorded. */
   private long[] indexes = new long[CAPACITY_MIN];
 
@@ -61,6 +64,12 @@ final class SequenceRing {
     }
     lowest = Math.max(lowest, newLowest);
     takeInReached();
+  }
+
+  /** About the heap that it takes for so many sequences, without what a compaction would free. */
+  long heapBytes(int sequences) {
+    long slots = Math.min(indexes.length, (long) sequences * SLOTS_PER_SEQUENCE);
+    return slots * Long.BYTES + (long) beyond.size() * BEYOND_HEAP_BYTES;
   }
 
   /** A ring with the same content whose size follows that content, not what it once held. */

@@ -16,6 +16,8 @@ final class Session {
   /** The replies recorded in one entry; all of them are below or at {@code highest}. */
   private record Block(long index, long highest, int replies) {}
 
+  private static final int BLOCK_HEAP_BYTES = 40;
+
   private final long id;
   private final String owner;
   private long lastUseMillis;
@@ -26,6 +28,7 @@ final class Session {
   private int keptReplies;
   private ReplyBlocks.Writer fresh = new ReplyBlocks.Writer();
   private boolean inUse;
+  private long weighedBytes;
 
   private Session(
       long id, String owner, long lastUseMillis, long lowestUnanswered, long highestRecorded) {
@@ -82,6 +85,18 @@ final class Session {
   /** The replies in its stored blocks; those of the current entry do not count yet. */
   int keptReplies() {
     return keptReplies;
+  }
+
+  /** About the heap that the index of its replies took at the latest {@link #weigh}. */
+  long weighedBytes() {
+    return weighedBytes;
+  }
+
+  /** Brings that up to date, and returns by how much it has grown. */
+  long weigh() {
+    long before = weighedBytes;
+    weighedBytes = recorded.heapBytes(keptReplies) + (long) blocks.size() * BLOCK_HEAP_BYTES;
+    return weighedBytes - before;
   }
 
   /** The rows that {@link #end} deletes. */

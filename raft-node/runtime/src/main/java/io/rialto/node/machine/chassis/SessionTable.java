@@ -44,6 +44,7 @@ final class SessionTable {
   private ReadBlock latestRead = new ReadBlock(0, 0, new LinkedHashMap<>());
   private long nextId;
   private long repliesSinceCompaction;
+  private long replyIndexBytes;
 
   SessionTable(Rows rows, int sessionsMax) {
     this.rows = rows;
@@ -77,6 +78,12 @@ final class SessionTable {
     Usage usage = usageByOwner.computeIfAbsent(session.owner(), owner -> new Usage());
     usage.sessions.add(session);
     usage.keptReplies += session.keptReplies();
+    replyIndexBytes += session.weigh();
+  }
+
+  /** About the heap in which sessions look their replies up. It differs between replicas. */
+  long replyIndexBytes() {
+    return replyIndexBytes;
   }
 
   /** How many are open. */
@@ -174,6 +181,7 @@ final class SessionTable {
     Usage usage = usageByOwner.get(session.owner());
     usage.sessions.remove(session);
     usage.keptReplies -= session.keptReplies();
+    replyIndexBytes -= session.weighedBytes();
     if (usage.sessions.isEmpty()) {
       usageByOwner.remove(session.owner());
     }
@@ -247,6 +255,7 @@ final class SessionTable {
       session.endEntry(moment, rows);
       int more = session.keptReplies() - before;
       usageByOwner.get(session.owner()).keptReplies += more;
+      replyIndexBytes += session.weigh();
       repliesSinceCompaction += Math.max(0, more);
     }
     inUse.clear();

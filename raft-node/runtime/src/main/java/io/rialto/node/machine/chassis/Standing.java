@@ -7,6 +7,7 @@ package io.rialto.node.machine.chassis;
  * @param rowForm the storage format
  * @param codeDigest of the jar in force; empty if the rows hold none
  * @param accessIndex no later entry has changed a user, a login or who may come in
+ * @param replyIndexBytes about the heap that this replica needs to find the sessions' replies
  */
 public record Standing(
     AppliedMark applied,
@@ -16,7 +17,8 @@ public record Standing(
     String codeDigest,
     long accessIndex,
     Machine.Status status,
-    LogClock clock) {
+    LogClock clock,
+    long replyIndexBytes) {
 
   /** See {@link LogClock}. */
   public long steadyMillis() {

@@ -48,6 +48,11 @@ public interface MachineAdapter {
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
 
+  /** What the state machine keeps in the heap without a bound of its own. */
+  default List<HeapShare<Command>> heapShares() {
+    return List.of();
+  }
+
   /** An invalid command as earlier code may have applied it; empty if it was never valid. */
   default Optional<MachineCommand> formerlyValid(Command command) {
     return Optional.empty();

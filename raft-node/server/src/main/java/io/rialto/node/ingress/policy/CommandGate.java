@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 
 /**
  * Keeps a command for another user out of that user's lane, audit log and latest transactions, and
- * one beyond its caller's tier out of the log.
+ * one beyond its caller's tier or the heap's room out of the log.
  *
  * <p>A user who had more rights may be repeating a command that was applied then. "Denied" would be
  * a wrong answer to that, as would "overloaded" to any repetition, so where a reply may be recorded
@@ -40,13 +40,16 @@ public final class CommandGate {
   private final Leaders leaders;
   private final Refusals refusals;
   private final CommandRates rates;
+  private final HeapGate heap;
 
   public CommandGate(
       ReplicatedMachine machine,
       MachineAdapter adapter,
       Leaders leaders,
       Refusals refusals,
+      HeapGate heap,
       NodeClock clock) {
+    this.heap = heap;
     this.rates = new CommandRates(machine, clock);
     this.machine = machine;
     this.adapter = adapter;
@@ -67,7 +70,7 @@ public final class CommandGate {
       long arrivedNanos,
       Consumer<Refusal> refuse) {
     Caller caller = identity.caller();
-    Refusal denial = denial(identity, sent.getCommand());
+    Refusal denial = denial(identity, sent.getCommand(), heap.refusal(sent));
     if (denial == null) {
       return Operations.sessionCommand(caller, sent, replyTo, arrivedNanos);
     }
@@ -88,7 +91,7 @@ public final class CommandGate {
   /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
   public Waiting admit(Identity identity, ExecuteRequest sent, ReplyTo replyTo) {
     Caller caller = identity.caller();
-    Refusal denial = denial(identity, sent.getCommand());
+    Refusal denial = denial(identity, sent.getCommand(), heap.refusal(sent.getCommand()));
     if (denial == null) {
       return Operations.requestCommand(caller, sent, replyTo);
     }
@@ -154,10 +157,13 @@ public final class CommandGate {
     return denial == null ? null : unlessAnswered(identity, denial, view -> false);
   }
 
-  private Refusal denial(Identity identity, Command command) {
+  private Refusal denial(Identity identity, Command command, Refusal noRoom) {
     Refusal outOfScope = KeyScopes.refusal(identity, command);
     Refusal denial = outOfScope == null ? identity.mayExecute(command) : outOfScope;
-    return denial == null ? rates.take(identity) : denial;
+    if (denial != null) {
+      return denial;
+    }
+    return noRoom == null ? rates.take(identity) : noRoom;
   }
 
   /** Null if the log has to be asked. Only the leader knows every reply. */

@@ -196,7 +196,8 @@ class TakeoverGateTest {
             FIRST.digest(),
             0,
             Machine.Status.NONE,
-            LogClock.UNBROKEN);
+            LogClock.UNBROKEN,
+            0);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =
         gate.admit(

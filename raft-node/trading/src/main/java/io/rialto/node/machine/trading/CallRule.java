@@ -51,6 +51,11 @@ sealed interface CallRule<Q extends Message> {
       return true;
     }
 
+    /** Whether it may add an open order, for which the leader needs room in its heap. */
+    default boolean mayAddOrder(Q request, String user, StateReader state) {
+      return false;
+    }
+
     /** Whether it concerns no account, so that its user is only a name for the audit log. */
     default boolean isOfCluster() {
       return false;

@@ -110,7 +110,7 @@ public final class DeclaredCall<Q extends Message> {
     return permission == Permission.ADMINISTRATOR;
   }
 
-  /** As {@link CallRule.OfCommand#symbol}; this and the next two take a well-formed command. */
+  /** As {@link CallRule.OfCommand#symbol}; this and the next three take a well-formed command. */
   public String symbolOf(ByteString body) {
     return command().symbol(request(body));
   }
@@ -121,6 +121,10 @@ public final class DeclaredCall<Q extends Message> {
 
   public boolean isWorthAQuote(ByteString body, String user, StateReader state) {
     return command().isWorthAQuote(request(body), user, state);
+  }
+
+  public boolean mayAddOrder(ByteString body, String user, StateReader state) {
+    return command().mayAddOrder(request(body), user, state);
   }
 
   /** Executes and audits a command. */

@@ -13,6 +13,9 @@ import java.util.List;
  * is pending.
  */
 final class ExpiryQueue {
+  /** About what an order takes, here and in its account. */
+  private static final int ORDER_HEAP_BYTES = 256;
+
   private final LinkedHashSet<Expiry> queue = new LinkedHashSet<>();
 
   /** The queue's first; null if it is empty or has not been asked for it. */
@@ -31,6 +34,11 @@ final class ExpiryQueue {
         });
     stored.sort(null);
     queue.addAll(stored);
+  }
+
+  /** An estimate. */
+  long heapBytes() {
+    return (long) queue.size() * ORDER_HEAP_BYTES;
   }
 
   /** Adds one that ends after all others. */

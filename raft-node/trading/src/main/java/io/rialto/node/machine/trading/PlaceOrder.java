@@ -59,6 +59,13 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
     return AccountReader.exists(state, user) && decided(request, user, state).isEmpty();
   }
 
+  @Override
+  public boolean mayAddOrder(PlaceOrderRequest request, String user, StateReader state) {
+    boolean mayRest =
+        !request.getType().equals(Orders.MARKET) || Settings.isNextPrice(Settings.in(state));
+    return mayRest && decided(request, user, state).isEmpty();
+  }
+
   /** The rejection of an unknown user binds the client id, as any other does. */
   @Override
   public boolean needsAccount() {

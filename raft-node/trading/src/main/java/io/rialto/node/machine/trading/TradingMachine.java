@@ -143,7 +143,9 @@ public final class TradingMachine implements Machine {
         parts.settings().rules(),
         parts.halts().byMove(),
         triggers.size(),
-        settlement.isFiring());
+        settlement.isFiring(),
+        triggers.heapBytes(),
+        expiries.heapBytes());
   }
 
   @Override

@@ -12,6 +12,8 @@ import io.rialto.proto.calls.Rules;
  * @param haltedByMove how many symbols wait for an administrator
  * @param armed how many open orders and armed triggers there are
  * @param isFiring whether a quote has more of them to fire in later entries
+ * @param triggerBytes about the heap that armed triggers and open orders take
+ * @param pendingBytes the same for pending orders
  */
 public record TradingStatus(
     boolean hasExchangeSymbols,
@@ -19,7 +21,9 @@ public record TradingStatus(
     Rules rules,
     int haltedByMove,
     int armed,
-    boolean isFiring)
+    boolean isFiring,
+    long triggerBytes,
+    long pendingBytes)
     implements Machine.Status {
   public static TradingStatus of(Standing standing) {
     return (TradingStatus) standing.status();

@@ -22,6 +22,12 @@ final class TriggerBook {
   /** Of a symbol: no quote has to sort more, however many are armed or have been stored. */
   private static final int UNSORTED_MAX = 1_000;
 
+  /** About what a trigger takes, with its user's name and its places in the sets. */
+  private static final int TRIGGER_HEAP_BYTES = 256;
+
+  /** The same for the sets of one symbol. */
+  private static final int SYMBOL_HEAP_BYTES = 384;
+
   /** One symbol's triggers. */
   private static final class Triggers {
     private final TreeSet<ArmedTrigger> sorted = new TreeSet<>();
@@ -123,6 +129,11 @@ final class TriggerBook {
 
   int size() {
     return size;
+  }
+
+  /** An estimate. */
+  long heapBytes() {
+    return (long) size * TRIGGER_HEAP_BYTES + (long) bySymbol.size() * SYMBOL_HEAP_BYTES;
   }
 
   boolean isArmed(String symbol) {
