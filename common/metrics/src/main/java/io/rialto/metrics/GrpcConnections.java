@@ -1,12 +1,19 @@
 package io.rialto.metrics;
 
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.ServerTransportFilter;
 import io.grpc.netty.InternalNettyServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,21 +27,50 @@ public final class GrpcConnections {
   /** Heap that a process must have for each connection: several times what an idle one takes. */
   public static final int HEAP_BYTES_EACH = 64 << 10;
 
+  /** The transport attribute with a connection's channel, which gRPC does not show. */
+  public static final Attributes.Key<Channel> CHANNEL = Attributes.Key.create("rialto-channel");
+
   private GrpcConnections() {}
 
   public static NettyServerBuilder limit(NettyServerBuilder server, ConnectionLimit limit) {
     // A channel factory needs explicit event loops. These are the ones that gRPC shares with the
     // process's outgoing channels, and shuts down by itself.
     InternalNettyServerBuilder.useNioTransport(server);
+    OpenChannels channels = new OpenChannels();
     return server
-        .channelFactory(() -> new Acceptor(limit))
+        .channelFactory(() -> new Acceptor(limit, channels))
+        .addTransportFilter(channels)
         .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Finds a connection's channel by its two addresses. */
+  private static final class OpenChannels extends ServerTransportFilter {
+    private record Ends(SocketAddress local, SocketAddress remote) {}
+
+    private final Map<Ends, Channel> byEnds = new ConcurrentHashMap<>();
+
+    void add(Channel channel) {
+      Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
+      byEnds.put(ends, channel);
+      channel.closeFuture().addListener(closed -> byEnds.remove(ends, channel));
+    }
+
+    @Override
+    public Attributes transportReady(Attributes connection) {
+      Ends ends =
+          new Ends(
+              connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
+              connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+      return connection.toBuilder().set(CHANNEL, byEnds.get(ends)).build();
+    }
   }
 
   private static final class Acceptor extends NioServerSocketChannel {
     private final ConnectionLimit limit;
+    private final OpenChannels channels;
 
-    Acceptor(ConnectionLimit limit) {
+    Acceptor(ConnectionLimit limit, OpenChannels channels) {
+      this.channels = channels;
       this.limit = limit;
     }
 
@@ -51,6 +87,7 @@ public final class GrpcConnections {
         }
         connection = new NioSocketChannel(this, socket);
         connection.closeFuture().addListener(closed -> limit.closed(socket));
+        channels.add(connection);
         accepted.add(connection);
         return 1;
       } finally {

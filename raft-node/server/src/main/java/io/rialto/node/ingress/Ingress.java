@@ -145,7 +145,7 @@ public final class Ingress implements AutoCloseable {
     adapter.start(sequencer, refreshThread);
     access.start(refreshThread);
     trading.start(refreshThread);
-    int bound = port.start();
+    int bound = port.start(refreshThread);
     archive.start();
     peers.clocks().start(refreshThread, sequencer::isBusy, sequencer::clockRead);
     return bound;

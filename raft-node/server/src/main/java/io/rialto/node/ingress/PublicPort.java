@@ -13,9 +13,11 @@ import io.rialto.node.ingress.auth.AccessControl;
 import io.rialto.node.ingress.batch.BatchService;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.peers.Peers;
+import io.rialto.node.ingress.policy.CountedCall;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
 import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.ingress.policy.Rights;
+import io.rialto.node.ingress.policy.UnsentReplies;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -44,10 +47,12 @@ public final class PublicPort {
           "client",
           ProcessResources.current()
               .clientConnections(Limits.CLIENT_CONNECTIONS_MAX, Limits.CONNECTION_HEAP_BYTES));
+  private final UnsentReplies unsent;
   private Server server;
 
   PublicPort(IngressOptions options) {
     this.options = options;
+    unsent = new UnsentReplies(options.clock()::nanos);
   }
 
   Executor callThreads() {
@@ -61,6 +66,10 @@ public final class PublicPort {
 
   public ConnectionLimit connections() {
     return connections;
+  }
+
+  public UnsentReplies unsent() {
+    return unsent;
   }
 
   /** What health checks are told; the whole node is the service named "". */
@@ -85,6 +94,8 @@ public final class PublicPort {
             refusals);
     NettyServerBuilder builder =
         GrpcConnections.limit(options.transport().serving(options.listen()), connections)
+            .addTransportFilter(unsent)
+            .intercept(CountedCall.INTERCEPTOR)
             .executor(callThreads)
             .callExecutor(new TradingCalls(clusterThreads))
             .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
@@ -103,7 +114,8 @@ public final class PublicPort {
   }
 
   /** Returns the port that was bound. */
-  int start() throws IOException {
+  int start(ScheduledExecutorService timer) throws IOException {
+    timer.scheduleWithFixedDelay(unsent::dropStalled, 1, 1, TimeUnit.SECONDS);
     if (options.transport().certificates().isEmpty()) {
       LOG.warn("this node runs without TLS: expose its ports to trusted networks only");
     }

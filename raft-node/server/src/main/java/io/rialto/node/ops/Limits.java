@@ -128,6 +128,29 @@ public final class Limits {
   /** Callers of /live and /ready at once; for one more the oldest is cut off. */
   public static final int HEALTH_CONNECTIONS_MAX = PagePort.CONNECTIONS_MAX;
 
+  // Unsent replies.
+
+  /** Replies that have not reached a socket; beyond it, the connections with most are closed. */
+  public static final int UNSENT_BYTES_MAX = 128 << 20;
+
+  /**
+   * From so many on, large replies to reads are refused and watches are held back. One connection
+   * reaches that point when it has half as much as is left.
+   */
+  public static final int UNSENT_READ_BYTES_MAX = 64 << 20;
+
+  /** A reply up to this size is never refused. */
+  public static final int SMALL_REPLY_BYTES_MAX = 8 * 1024;
+
+  /** A reply that is unsent for so long has stalled. */
+  public static final int REPLY_STALL_MILLIS = 10_000;
+
+  /**
+   * Stalled replies; beyond it, the connections with most are closed. It is less than one
+   * connection's share, so stalled replies alone keep no read refused.
+   */
+  public static final int STALLED_BYTES_MAX = 16 << 20;
+
   // Commands.
 
   /** Commands in one CommandBatch. */
@@ -572,6 +595,12 @@ public final class Limits {
    * the reader.
    */
   public static final int WATCH_AT_ONCE_MAX = 1_000;
+
+  /** Likewise the bytes that a watcher is sent without waiting for it to read them. */
+  public static final int WATCH_AT_ONCE_BYTES_MAX = 4 << 20;
+
+  /** Heap for the keys of the rows that a watcher has missed; beyond it, it is sent all rows. */
+  public static final int WATCH_KEYS_BYTES_MAX = 8 << 20;
 
   /**
    * Long polls, for events or for a change of rows, that wait on one node; fewer than it takes

@@ -60,6 +60,9 @@ import org.slf4j.LoggerFactory;
 public final class PluggedAdapter implements MachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(PluggedAdapter.class);
 
+  /** About what a key in a set takes in the heap beyond its characters. */
+  private static final int KEY_OVERHEAD_BYTES = 80;
+
   private final Plugged plugged;
   private final ReplicatedMachine machine;
   private final Map<String, List<PublicKey>> signersByType = new ConcurrentHashMap<>();
@@ -260,13 +263,22 @@ public final class PluggedAdapter implements MachineAdapter {
   @Override
   public Optional<News> newsBehind(StateView view, long index) {
     Set<String> keys = new TreeSet<>();
+    long[] bytesLeft = {Limits.WATCH_KEYS_BYTES_MAX};
+    Consumer<String> changed =
+        key -> {
+          if (bytesLeft[0] >= 0 && keys.add(key)) {
+            bytesLeft[0] -= KEY_OVERHEAD_BYTES + key.length();
+          }
+        };
     boolean isWhole =
         AuditReader.behind(
             view,
             index,
             Limits.WATCH_ENTRIES_MAX,
-            block -> PluggedAudit.read(block, executed -> {}, callback -> {}, keys::add));
-    return isWhole ? Optional.of(new ChangedRows(new PluggedRows(view), keys)) : Optional.empty();
+            block -> PluggedAudit.read(block, executed -> {}, callback -> {}, changed));
+    return isWhole && bytesLeft[0] >= 0
+        ? Optional.of(new ChangedRows(new PluggedRows(view), keys))
+        : Optional.empty();
   }
 
   @Override

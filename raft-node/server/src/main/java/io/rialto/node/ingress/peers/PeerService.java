@@ -1,14 +1,15 @@
 package io.rialto.node.ingress.peers;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -155,7 +156,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
     ByteString jar;
     try {
       jar =
-          ByteString.copyFrom(
+          UnsafeByteOperations.unsafeWrap(
               machine
                   .takeoverGate()
                   .flatMap(gate -> gate.takeovers().at(request.getLogIndex()))
@@ -166,11 +167,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
       replies.onError(Status.NOT_FOUND.withDescription(e.getMessage()).asException());
       return;
     }
-    for (int from = 0; from < jar.size(); from += Limits.ENTRY_BYTES_MAX) {
-      int to = Math.min(jar.size(), from + Limits.ENTRY_BYTES_MAX);
-      replies.onNext(JarBytes.newBuilder().setContent(jar.substring(from, to)).build());
-    }
-    replies.onCompleted();
+    JarParts.send(jar, (ServerCallStreamObserver<JarBytes>) replies);
   }
 
   @Override

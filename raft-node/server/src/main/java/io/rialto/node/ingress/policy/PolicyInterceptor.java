@@ -67,7 +67,8 @@ public final class PolicyInterceptor implements ServerInterceptor {
     ServerServiceDefinition bound = service.bindService();
     return ServerInterceptors.intercept(
         ServerInterceptors.useMarshalledMessages(
-            ServerInterceptors.intercept(bound, this), new UnparsedMessages()),
+            ServerInterceptors.intercept(bound, this, new LargeReplies(refusals)),
+            new UnparsedMessages()),
         new MessageGuard(bound.getServiceDescriptor(), refusals));
   }
 

@@ -183,13 +183,13 @@ public final class AuditDump {
   }
 
   private boolean send() {
-    if (!readiness.await()) {
-      return false;
-    }
     // Everything in the document is ASCII, so characters are bytes.
     ByteString bytes = ByteString.copyFrom(text.toString(), StandardCharsets.US_ASCII);
     text.setLength(0);
     for (int from = 0; from < bytes.size(); from += Limits.DUMP_CHUNK_BYTES) {
+      if (!readiness.await()) {
+        return false;
+      }
       int to = Math.min(bytes.size(), from + Limits.DUMP_CHUNK_BYTES);
       out.onNext(DumpLogChunk.newBuilder().setXml(bytes.substring(from, to)).build());
     }

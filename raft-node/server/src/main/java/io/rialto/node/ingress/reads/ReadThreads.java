@@ -25,6 +25,11 @@ public final class ReadThreads implements AutoCloseable {
     return scans;
   }
 
+  /** Whether a scan waits for a thread. */
+  public boolean isScanQueued() {
+    return !scans.getQueue().isEmpty();
+  }
+
   @Override
   public void close() {
     points.shutdown();

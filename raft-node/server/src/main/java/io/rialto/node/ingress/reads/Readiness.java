@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,15 +30,23 @@ public final class Readiness {
   }
 
   /** True once the call takes more; false if it is over, or its reader has stalled for too long. */
-  public synchronized boolean await() {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.SCAN_STALL_MILLIS_MAX);
+  public boolean await() {
+    return await(() -> Limits.SCAN_STALL_MILLIS_MAX);
+  }
+
+  /** The same with another limit for a stall, which may change meanwhile. */
+  public synchronized boolean await(LongSupplier stallMillisMax) {
+    long begunNanos = System.nanoTime();
     while (!call.isCancelled() && !call.isReady()) {
-      long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+      long leftMillis =
+          stallMillisMax.getAsLong()
+              - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
       if (leftMillis <= 0) {
         return false;
       }
       try {
-        wait(leftMillis);
+        // A watch that is held back for the sake of other calls gets no event.
+        wait(Math.min(leftMillis, Limits.WATCH_PAUSE_MILLIS));
       } catch (InterruptedException stopping) {
         Thread.currentThread().interrupt();
         return false;

@@ -1,7 +1,6 @@
 package io.rialto.node.ingress.watch;
 
 import com.google.protobuf.ByteString;
-import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
@@ -9,11 +8,12 @@ import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchedRow;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Puts what one look shows a watcher into replies, as many as its size takes. Used once. */
 public final class WatchReplies {
   private final WatchView look;
-  private final StreamObserver<WatchReply> out;
+  private final Consumer<WatchReply> out;
   private final BooleanSupplier mayGoOn;
   private WatchReply.Builder reply;
   private int bytes;
@@ -24,7 +24,7 @@ public final class WatchReplies {
    * @param mayGoOn asked behind each reply but the last; may wait for the reader
    */
   WatchReplies(
-      WatchView look, boolean beginsAnew, StreamObserver<WatchReply> out, BooleanSupplier mayGoOn) {
+      WatchView look, boolean beginsAnew, Consumer<WatchReply> out, BooleanSupplier mayGoOn) {
     this.look = look;
     this.out = out;
     this.mayGoOn = mayGoOn;
@@ -64,7 +64,7 @@ public final class WatchReplies {
     if (bytes < Limits.REPLY_BATCH_BYTES_MAX) {
       return true;
     }
-    out.onNext(reply.setGoesOn(true).build());
+    out.accept(reply.setGoesOn(true).build());
     reply = next();
     bytes = 0;
     return mayGoOn.getAsBoolean();
@@ -75,6 +75,6 @@ public final class WatchReplies {
   }
 
   void end() {
-    out.onNext(reply.build());
+    out.accept(reply.build());
   }
 }

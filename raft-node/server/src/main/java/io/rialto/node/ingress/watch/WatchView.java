@@ -3,8 +3,6 @@ package io.rialto.node.ingress.watch;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.raft.StateView;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,7 +14,8 @@ final class WatchView {
   private final StateView view;
   private final MachineAdapter adapter;
   private final long clusterLife;
-  private final Map<Long, Optional<MachineAdapter.News>> changedBehind = new HashMap<>();
+  private long newsIndex = -1;
+  private Optional<MachineAdapter.News> news = Optional.empty();
 
   WatchView(StateView view, MachineAdapter adapter) {
     this.adapter = adapter;
@@ -41,9 +40,16 @@ final class WatchView {
     return clusterLife;
   }
 
-  /** What has changed behind a log index; empty if that lies too far back. */
+  /**
+   * What has changed behind a log index; empty if that lies too far back. Only the latest answer is
+   * kept, since each can be large: ask in the order of the indexes.
+   */
   Optional<MachineAdapter.News> changedBehind(long index) {
-    return changedBehind.computeIfAbsent(index, from -> adapter.newsBehind(view, from));
+    if (index != newsIndex) {
+      news = adapter.newsBehind(view, index);
+      newsIndex = index;
+    }
+    return news;
   }
 
   /** As {@link MachineAdapter#tellAll}. */

@@ -10,12 +10,16 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * One who watches. Nothing is kept for them between two looks but their place in the log: what they
@@ -61,6 +65,11 @@ final class Watcher {
     return !isServedElsewhere && call.isReady();
   }
 
+  /** The log index up to which the watcher was told. */
+  long index() {
+    return index;
+  }
+
   boolean isOver() {
     return isOver || call.isCancelled();
   }
@@ -85,28 +94,42 @@ final class Watcher {
   }
 
   /** Sends what is new, no faster than it is read; the thread may have to wait. */
-  void tellPatiently(WatchView look) {
-    tell(look, readiness::await);
+  void tellPatiently(WatchView look, LongSupplier stallMillisMax) {
+    if (!tell(look, call::onNext, () -> readiness.await(stallMillisMax))) {
+      end(Readiness.stalled());
+    }
   }
 
-  /** Sends what is new, or now and then that the log goes on without any. */
-  void tell(WatchView look) {
-    tell(look, () -> true);
+  /**
+   * Sends what is new, or now and then that the log goes on without any. Returns false, and sends
+   * nothing, if that has too many bytes.
+   */
+  boolean tellAtOnce(WatchView look) {
+    List<WatchReply> parts = new ArrayList<>();
+    BooleanSupplier fits =
+        () ->
+            parts.stream().mapToLong(WatchReply::getSerializedSize).sum()
+                <= Limits.WATCH_AT_ONCE_BYTES_MAX;
+    boolean isWhole = tell(look, parts::add, fits);
+    if (isWhole) {
+      parts.forEach(call::onNext);
+    }
+    return isWhole;
   }
 
-  private void tell(WatchView look, BooleanSupplier mayGoOn) {
+  /** False if {@code mayGoOn} has stopped it; the watcher's place is then unchanged. */
+  private boolean tell(WatchView look, Consumer<WatchReply> out, BooleanSupplier mayGoOn) {
     Refusal refusal = refusal(look);
     if (refusal != null) {
       end(Failures.status(refusal));
-      return;
+      return true;
     }
     Optional<MachineAdapter.News> news = news(look);
-    WatchReplies replies = new WatchReplies(look, news.isEmpty(), call, mayGoOn);
+    WatchReplies replies = new WatchReplies(look, news.isEmpty(), out, mayGoOn);
     boolean isWhole =
         news.isPresent() ? news.get().tell(users, replies) : look.tellAll(users, replies);
     if (!isWhole) {
-      end(Readiness.stalled());
-      return;
+      return false;
     }
     if (!isTold || !replies.isEmpty() || isTimeForSign(look)) {
       replies.end();
@@ -116,6 +139,7 @@ final class Watcher {
     index = look.logIndex();
     clusterLife = look.clusterLife();
     knowsNothing = false;
+    return true;
   }
 
   /** Where the log stands still nothing is said: another node may know more. */

@@ -15,6 +15,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,10 @@ public final class Watches implements AutoCloseable {
     try (StateView view = machine.view()) {
       WatchView look = new WatchView(view, adapter);
       some.stream()
-          .filter(watcher -> !watcher.isOver() && watcher.isReady())
+          .filter(watcher -> !watcher.isOver() && !watcher.isServedElsewhere())
+          // Those who are furthest behind get the room first, and each one takes some of it.
+          .sorted(Comparator.comparingLong(Watcher::index))
+          .filter(Watcher::isReady)
           .forEach(watcher -> tell(watcher, look));
       return look.logIndex();
     } catch (NotOpenException installing) {
@@ -121,10 +125,8 @@ public final class Watches implements AutoCloseable {
   private void tell(Watcher watcher, WatchView look) {
     try {
       Reads.require(machine.whyForeign().map(Refusal::unavailable).orElse(null));
-      if (watcher.isMuch(look)) {
+      if (watcher.isMuch(look) || !watcher.tellAtOnce(look)) {
         tellElsewhere(watcher);
-      } else {
-        watcher.tell(look);
       }
     } catch (RuntimeException e) {
       fail(watcher, e);
@@ -138,13 +140,18 @@ public final class Watches implements AutoCloseable {
         .execute(
             () -> {
               try (StateView view = machine.view()) {
-                watcher.tellPatiently(new WatchView(view, adapter));
+                watcher.tellPatiently(new WatchView(view, adapter), this::stallMillisMax);
               } catch (RuntimeException e) {
                 fail(watcher, e);
               } finally {
                 watcher.serveElsewhere(false);
               }
             });
+  }
+
+  /** A watch can be resumed, so it makes way for other scans sooner than a dump does. */
+  private long stallMillisMax() {
+    return threads.isScanQueued() ? Limits.REPLY_STALL_MILLIS : Limits.SCAN_STALL_MILLIS_MAX;
   }
 
   private static void fail(Watcher watcher, RuntimeException failure) {

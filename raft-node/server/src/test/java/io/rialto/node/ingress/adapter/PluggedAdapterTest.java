@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.rialto.machine.Context;
+import io.rialto.machine.RowWriter;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.BoardProto.Notes;
 import io.rialto.node.plugged.BoardProto.Prefix;
 import io.rialto.node.plugged.BoardProto.Sponge;
 import io.rialto.node.plugged.BoardProto.Weather;
+import io.rialto.node.plugged.Edition;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.OpenSessionRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
@@ -115,6 +121,30 @@ class PluggedAdapterTest {
       assertThat(versions(node)).containsExactly("v1", "v2");
       assertThat(node.ingress.upgradeRows().join()).isZero();
       assertThat(send(node, wipe)).isEqualTo(ResultCode.OK);
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void aWatcherThatHasMissedTooManyKeysGetsAllRowsAgain() {
+    Edition longKeys =
+        new Edition() {
+          @Override
+          public Message execute(Message command, Context context, RowWriter rows) {
+            for (int key = 0; key < Limits.WATCH_KEYS_BYTES_MAX / 320; key++) {
+              rows.put("k".repeat(240) + key, command);
+            }
+            return Notes.getDefaultInstance();
+          }
+        };
+    try (TestNode node = new TestNode(new Plugged(longKeys), List.of())) {
+      node.calls().openSession(OpenSessionRequest.getDefaultInstance());
+      long before = node.machine.standing().applied().index();
+      assertThat(send(node, MachineCalls.of(Board.note("a")))).isEqualTo(ResultCode.OK);
+
+      WatchRequest missed = WatchRequest.newBuilder().setAfterLogIndex(before).build();
+      assertThat(before).isPositive();
+      assertThat(node.calls().watch(missed).next().getBeginsAnew()).isTrue();
     }
   }
 
