@@ -36,6 +36,20 @@ import org.slf4j.LoggerFactory;
 public final class PublicPort {
   private static final Logger LOG = LoggerFactory.getLogger(PublicPort.class);
 
+  /** Held, because the JDK forgets a logger's filter with the logger. */
+  private static final java.util.logging.Logger TRANSPORT_LOG =
+      java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
+
+  static {
+    // gRPC logs a stack trace for each unsent reply of a cancelled call, on a thread that also
+    // reads commands.
+    TRANSPORT_LOG.setFilter(
+        line ->
+            line.getThrown() == null
+                || !"Stream closed before write could take place"
+                    .equals(line.getThrown().getMessage()));
+  }
+
   private final IngressOptions options;
   private final ThreadPoolExecutor callThreads = threads("rialto-call", Limits.CALL_THREADS);
   private final ThreadPoolExecutor clusterThreads =

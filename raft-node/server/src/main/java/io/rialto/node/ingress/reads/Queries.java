@@ -98,7 +98,8 @@ final class Queries {
   private final class Query {
     private final QueryRequest request;
     private final Identity identity = Authentication.identity();
-    private final Deadline deadline = Context.current().getDeadline();
+    private final Context caller = Context.current();
+    private final Deadline deadline = caller.getDeadline();
     private final long waitMillis;
     private final Deadline endOfWait;
     private volatile long begunNanos;
@@ -152,6 +153,8 @@ final class Queries {
     }
 
     private WaitingQueries.Run ask() {
+      // Otherwise a queue of abandoned attempts would make their retries time out too.
+      Reads.require(caller.isCancelled() ? Refusal.unavailable("the caller has left") : null);
       begunNanos = System.nanoTime();
       try (StateView view = machine.view()) {
         Identity asker = identity.in(view);
