@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.SnapshotDirectory;
+import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
@@ -38,9 +41,11 @@ class DivergedReplicaIT {
     cluster = TrialCluster.create("diverged", 3);
     cluster.launchAll();
     cluster.deposit("n1");
+    cluster.makeLead(CHANGED);
     cluster.awaitSameHash();
     cluster.terminate(CHANGED);
 
+    removeSnapshots();
     changeAnAccount();
     cluster.launch(CHANGED);
     cluster.deposit("n1");
@@ -61,6 +66,19 @@ class DivergedReplicaIT {
     cluster.awaitSameHash();
   }
 
+  /**
+   * A leader that is stopped hands over first, so its last snapshot can be at its successor's first
+   * entry. That is ahead of the live database, and would replace the changed one at the next start.
+   */
+  private void removeSnapshots() throws IOException {
+    try (Stream<Path> groups = Files.list(cluster.directory().resolve(CHANGED).resolve("raft"))) {
+      Path snapshots = DataFile.SNAPSHOTS.inGroup(groups.findAny().orElseThrow());
+      for (StoredSnapshot snapshot : new SnapshotDirectory(snapshots).list()) {
+        Files.move(snapshot.directory(), cluster.directory().resolve("kept-" + snapshot.index()));
+      }
+    }
+  }
+
   /** What no entry of the log has done: the account's row gets another byte. */
   private void changeAnAccount() throws IOException {
     Path live;
@@ -68,6 +86,7 @@ class DivergedReplicaIT {
       live = new LiveDirectory(groups.findAny().orElseThrow()).current();
     }
     try (StateStore store = StateStore.open(live, StoreOptions.standard())) {
+      System.out.println(
       List<byte[]> changed = new ArrayList<>();
       store
           .reader()
