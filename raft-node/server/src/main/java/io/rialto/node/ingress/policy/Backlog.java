@@ -5,8 +5,12 @@ import io.grpc.ServerCall;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.rialto.node.ops.Limits;
+import io.rialto.proto.trading.MachineCall;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -28,6 +32,7 @@ final class Backlog {
 
   // Guarded by this.
   private final Map<Object, Unsent> byCall = new HashMap<>();
+  private final Set<Integer> refusedQueryHashes = new HashSet<>();
   private long bytes;
   private boolean isClosed;
 
@@ -50,6 +55,18 @@ final class Backlog {
    */
   synchronized boolean hasRoomBelow(long nodeBytesMax) {
     return !isClosed && 2 * bytes < nodeBytesMax - bytesOfNode.get();
+  }
+
+  /** Remembers that this query's reply was too large to be sent. */
+  synchronized void refused(MachineCall query) {
+    if (refusedQueryHashes.size() == Limits.CALLS_PER_CONNECTION_MAX) {
+      refusedQueryHashes.clear();
+    }
+    refusedQueryHashes.add(query.hashCode());
+  }
+
+  synchronized boolean wasRefused(MachineCall query) {
+    return refusedQueryHashes.contains(query.hashCode());
   }
 
   void add(Object call, long more) {

@@ -1,6 +1,8 @@
 package io.rialto.node.ingress.policy;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -9,15 +11,18 @@ import io.grpc.ServerInterceptor;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Map;
 
 /**
  * Replaces a large reply with a refusal while its connection has used its share of the {@link
- * UnsentReplies}. Only the reply shows its size, so the call has run by then. It also sees the
- * calls of a batch, and forwarded ones.
+ * UnsentReplies}. Only the reply shows its size, so the call has run by then; its repetitions need
+ * not. It also sees the calls of a batch, and forwarded ones.
  */
-final class LargeReplies implements ServerInterceptor {
+public final class LargeReplies implements ServerInterceptor {
+  private static final Context.Key<BoundedCall<?, ?>> CALL = Context.key("rialto-bounded-call");
+
   private record Bound(long nodeBytesMax, Refusal refusal) {}
 
   private static final Bound READ =
@@ -48,15 +53,44 @@ final class LargeReplies implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     Bound bound = BOUNDS.get(call.getMethodDescriptor().getFullMethodName());
-    return next.startCall(bound == null ? call : new BoundedCall<>(call, bound), headers);
+    if (bound == null) {
+      return next.startCall(call, headers);
+    }
+    BoundedCall<Q, R> bounded = new BoundedCall<>(call, bound);
+    return Contexts.interceptCall(
+        Context.current().withValue(CALL, bounded), bounded, headers, next);
+  }
+
+  /**
+   * To be asked before a query runs, or retries would spend the CPU on replies that are dropped.
+   *
+   * @param caller the context of its call
+   * @return null unless the same query was refused on this connection, which still has no room
+   */
+  public static Refusal refusalBeforeRun(Context caller, MachineCall query) {
+    BoundedCall<?, ?> call = CALL.get(caller);
+    return call == null ? null : call.refusalBeforeRun(query);
   }
 
   private final class BoundedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Bound bound;
 
+    /** Null unless it is a query that has run here. */
+    private volatile MachineCall query;
+
     BoundedCall(ServerCall<Q, R> call, Bound bound) {
       super(call);
       this.bound = bound;
+    }
+
+    Refusal refusalBeforeRun(MachineCall asked) {
+      query = asked;
+      Backlog backlog = Backlog.of(this);
+      if (backlog.hasRoomBelow(bound.nodeBytesMax()) || !backlog.wasRefused(asked)) {
+        return null;
+      }
+      refusals.count(bound.refusal().code());
+      return bound.refusal();
     }
 
     @Override
@@ -69,6 +103,9 @@ final class LargeReplies implements ServerInterceptor {
       }
       if (!isCancelled()) {
         refusals.count(bound.refusal().code());
+      }
+      if (query != null) {
+        Backlog.of(this).refused(query);
       }
       super.sendMessage(Failures.answer(getMethodDescriptor(), bound.refusal()).orElseThrow());
     }

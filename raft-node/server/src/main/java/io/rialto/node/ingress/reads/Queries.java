@@ -9,6 +9,7 @@ import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.policy.LargeReplies;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -155,6 +156,7 @@ final class Queries {
     private WaitingQueries.Run ask() {
       // Otherwise a queue of abandoned attempts would make their retries time out too.
       Reads.require(caller.isCancelled() ? Refusal.unavailable("the caller has left") : null);
+      Reads.require(LargeReplies.refusalBeforeRun(caller, request.getCall()));
       begunNanos = System.nanoTime();
       try (StateView view = machine.view()) {
         Identity asker = identity.in(view);

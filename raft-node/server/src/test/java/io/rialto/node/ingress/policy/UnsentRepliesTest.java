@@ -13,11 +13,14 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.machine.Context;
+import io.rialto.machine.RowReader;
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.BoardProto.Prefix;
+import io.rialto.node.plugged.Edition;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.proto.batch.BatchedResult;
 import io.rialto.proto.batch.BatchesGrpc;
 import io.rialto.proto.batch.CallBatch;
@@ -37,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +54,16 @@ class UnsentRepliesTest {
   private static final QueryRequest FOUR_POSTERS = query("poster");
 
   private final TestClock clock = new TestClock();
-  private final TestNode node = new TestNode(Board.plugged(1), clock);
+  private final AtomicInteger runs = new AtomicInteger();
+  private final Edition countingRuns =
+      new Edition() {
+        @Override
+        public Message query(Message query, Context context, RowReader rows) {
+          runs.incrementAndGet();
+          return super.query(query, context, rows);
+        }
+      };
+  private final TestNode node = new TestNode(new Plugged(countingRuns), clock);
   private final UnsentReplies unsent = node.ingress.port().unsent();
   private final List<ManagedChannel> channels = new ArrayList<>();
 
@@ -80,6 +93,9 @@ class UnsentRepliesTest {
     QueryReply refused = sameConnection.query(FOUR_POSTERS);
     assertThat(refused.getCode()).isEqualTo(ResultCode.OVERLOADED);
     assertThat(refused.getRetryAfterMillis()).isPositive();
+    int runsBefore = runs.get();
+    assertThat(sameConnection.query(FOUR_POSTERS).getCode()).isEqualTo(ResultCode.OVERLOADED);
+    assertThat(runs).as("a retry does not run").hasValue(runsBefore);
     assertThat(sameConnection.query(query("none")).getCode()).isEqualTo(ResultCode.OK);
     assertThat(node.calls().query(FOUR_POSTERS).getCode()).isEqualTo(ResultCode.OK);
 
