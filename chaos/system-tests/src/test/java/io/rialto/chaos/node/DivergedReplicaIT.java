@@ -86,7 +86,6 @@ class DivergedReplicaIT {
       live = new LiveDirectory(groups.findAny().orElseThrow()).current();
     }
     try (StateStore store = StateStore.open(live, StoreOptions.standard())) {
-      System.out.println(
       List<byte[]> changed = new ArrayList<>();
       store
           .reader()
