@@ -6,10 +6,11 @@ import io.rialto.node.machine.rows.Table;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** A user's pending buys and sells, each a stack with the newest first. */
-final class PendingOrders extends CountedRows<Sides<TreeSet<PendingOrder>>> {
+final class PendingOrders extends CountedRows<Sides<NavigableSet<PendingOrder>>> {
 
   /** Ids grow with the orders, and are 0 for the oldest: those from before storage format 6. */
   private static final Comparator<PendingOrder> NEWEST_FIRST =
@@ -72,12 +73,12 @@ final class PendingOrders extends CountedRows<Sides<TreeSet<PendingOrder>>> {
   }
 
   @Override
-  Sides<TreeSet<PendingOrder>> none() {
+  Sides<NavigableSet<PendingOrder>> none() {
     return new Sides<>(new TreeSet<>(NEWEST_FIRST), new TreeSet<>(NEWEST_FIRST));
   }
 
   @Override
-  UserRows.Visitor into(Sides<TreeSet<PendingOrder>> empty) {
+  UserRows.Visitor into(Sides<NavigableSet<PendingOrder>> empty) {
     return (key, value) -> {
       PendingOrder order = PendingOrder.decode(key, value);
       empty.of(order.side()).add(order);
@@ -85,24 +86,24 @@ final class PendingOrders extends CountedRows<Sides<TreeSet<PendingOrder>>> {
   }
 
   @Override
-  void pack(Sides<TreeSet<PendingOrder>> some, RowEncoder to) {
+  void pack(Sides<NavigableSet<PendingOrder>> some, RowEncoder to) {
     Sides.pack(some.buys(), some.sells(), PendingOrder::pack, to);
   }
 
   @Override
-  Sides<TreeSet<PendingOrder>> unpack(RowDecoder packed, long count) {
-    Sides<TreeSet<PendingOrder>> some = none();
+  Sides<NavigableSet<PendingOrder>> unpack(RowDecoder packed, long count) {
+    Sides<NavigableSet<PendingOrder>> some = none();
     Sides.unpack(packed, count, side -> some.of(side).add(PendingOrder.unpack(packed, side)));
     return some;
   }
 
   @Override
-  long size(Sides<TreeSet<PendingOrder>> some) {
+  long size(Sides<NavigableSet<PendingOrder>> some) {
     return (long) some.buys().size() + some.sells().size();
   }
 
   @Override
-  Sides<TreeSet<PendingOrder>> copyOf(Sides<TreeSet<PendingOrder>> some) {
+  Sides<NavigableSet<PendingOrder>> copyOf(Sides<NavigableSet<PendingOrder>> some) {
     return new Sides<>(new TreeSet<>(some.buys()), new TreeSet<>(some.sells()));
   }
 }
