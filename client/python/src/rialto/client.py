@@ -98,9 +98,10 @@ class Client:
         self._trading = Trading(TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process))
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
-        threading.Thread(
+        self._silence_watch = threading.Thread(
             target=watch_silence, args=(self._connections, self._closing), name="rialto-silence", daemon=True
-        ).start()
+        )
+        self._silence_watch.start()
         # A client that is dropped unclosed must not ask for ever. At exit, a handler may yet want to close it.
         weakref.finalize(self, self._closing.set).atexit = False
 
@@ -283,6 +284,7 @@ class Client:
         finally:
             self._connections.close()
             self._member_watch.join()
+            self._silence_watch.join(_limits.PROBE_SECONDS)
 
     def __enter__(self) -> Client:
         return self
