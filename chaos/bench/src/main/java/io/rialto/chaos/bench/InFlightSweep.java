@@ -42,6 +42,8 @@ public final class InFlightSweep {
             "--symbols=" + plan.symbols(),
             "--seed=" + plan.seed(),
             "--delay-scale=" + plan.extras().delayScale(),
+            "--commands=" + plan.extras().commands(),
+            "--session=" + plan.extras().session(),
             "--unary=" + plan.extras().unary()));
     return BenchProcess.run(programs, arguments).path("sweep");
   }

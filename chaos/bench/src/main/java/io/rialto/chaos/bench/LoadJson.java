@@ -27,6 +27,8 @@ public final class LoadJson {
     json.put("symbols", plan.symbols());
     json.put("inFlight", plan.inFlight());
     json.put("rate", plan.commandsPerSecond());
+    json.put("commands", plan.extras().commands().toString());
+    json.put("session", plan.extras().usesSessions());
     json.put("unary", plan.extras().unary());
     json.put("delayScale", plan.extras().delayScale());
     json.put("heapMegabytes", plan.heapMegabytes());

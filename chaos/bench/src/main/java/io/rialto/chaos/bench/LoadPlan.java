@@ -1,14 +1,16 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import io.rialto.chaos.bench.plan.Upheaval;
+import io.rialto.workloads.WorkloadLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A load of the real workloads' mix, and how long it is measured.
+ * A load, and how long it is measured.
  *
  * @param nodes of the cluster
  * @param heapMegabytes of each node
@@ -58,6 +60,15 @@ public record LoadPlan(
     require("--idle", extras.idleSeconds(), 0, SECONDS_MAX);
     for (int rate : extras.furtherRates()) {
       require("--further-rates", rate, 1, COMMANDS_PER_SECOND_MAX);
+    }
+    if (extras.commands() != LoadCommands.WORKLOAD) {
+      require("--users", users, clients, WorkloadLimits.USERS_MAX);
+    }
+    if (extras.commands() == LoadCommands.ORDERS) {
+      require("--symbols", symbols, 1, WorkloadLimits.SYMBOLS_MAX);
+    }
+    if (extras.commands() == LoadCommands.TRANSFERS && symbols != 0) {
+      throw new IllegalArgumentException("--symbols does not apply to --commands transfers");
     }
   }
 

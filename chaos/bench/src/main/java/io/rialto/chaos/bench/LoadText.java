@@ -56,6 +56,7 @@ public final class LoadText {
         "{commandsPerSecond:0} a second for {seconds} s: {donePerSecond:0} done and"
             + " {rejectedPerSecond:0} rejected by a rule; in all {sentBack:0} sent back,"
             + " {unknown:0} unknown");
+    row("sent", json, "{commands}, " + route(json));
     row(
         "load",
         json,
@@ -88,6 +89,13 @@ public final class LoadText {
           "{commands:0} commands; state {stateMegabytes} MB, snapshot {snapshotMegabytes} MB");
     }
     table.replicas(json.path("replicasAgree").asBoolean());
+  }
+
+  private static String route(JsonNode json) {
+    if (json.path("session").asBoolean()) {
+      return "in sessions";
+    }
+    return json.path("unary").asBoolean() ? "with request IDs" : "through client.trading()";
   }
 
   private void etcd(JsonNode json) {

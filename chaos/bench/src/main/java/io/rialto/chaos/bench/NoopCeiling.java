@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.chaos.cluster.NoopCluster;
 import io.rialto.chaos.cluster.NoopCluster.Replicated;
 import io.rialto.chaos.terminal.ProgressScreen;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the engine alone can do with the entries of a load: as many nodes with the same settings
@@ -32,7 +34,7 @@ public record NoopCeiling(
       throws IOException, InterruptedException {
     LoadPlan plan = load.plan();
     int commands = (int) Math.max(1, Math.round(load.window().commandsPerEntry()));
-    byte[] bytes = entry(new CommandRounds(plan).of(0), commands).toByteArray();
+    byte[] bytes = entry(sample(plan, commands), commands).toByteArray();
     Path folder = Files.createTempDirectory("rialto-noop-");
     try {
       Path entry = Files.write(folder.resolve("entry"), bytes);
@@ -42,6 +44,12 @@ public record NoopCeiling(
     } finally {
       Folders.delete(folder);
     }
+  }
+
+  private static List<Command> sample(LoadPlan plan, int count) {
+    return plan.extras().commands() == LoadCommands.WORKLOAD
+        ? new CommandRounds(plan).of(0)
+        : Stream.generate(new TradingRequests(plan, 0)::command).limit(count).toList();
   }
 
   private static Replicated replicate(

@@ -2,6 +2,7 @@ package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
@@ -22,11 +23,14 @@ final class RialtoSystem implements MeasuredSystem, AutoCloseable {
   }
 
   @Override
-  public List<LoadTarget> targets(LoadPlan plan) {
+  public List<LoadTarget> targets(LoadPlan plan) throws BenchException {
     return targets(cluster.file().clientOptions(), plan);
   }
 
-  static List<LoadTarget> targets(ClientOptions reached, LoadPlan plan) {
+  static List<LoadTarget> targets(ClientOptions reached, LoadPlan plan) throws BenchException {
+    if (plan.extras().commands() != LoadCommands.WORKLOAD) {
+      return TradingTarget.all(reached, plan);
+    }
     CommandRounds rounds = new CommandRounds(plan);
     return IntStream.range(0, plan.clients())
         .<LoadTarget>mapToObj(number -> new RialtoTarget(reached, plan, rounds.of(number)))

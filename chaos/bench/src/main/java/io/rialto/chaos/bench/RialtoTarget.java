@@ -20,11 +20,12 @@ final class RialtoTarget implements LoadTarget {
     this.commands = commands;
     this.inFlightMax = plan.inFlightPerClient();
     this.unary = plan.extras().unary();
-    this.client =
-        RialtoClient.connect(
-            reached
-                .withDeadline(BenchLimits.COMMAND_DEADLINE)
-                .withCommandsInFlightMax(inFlightMax));
+    this.client = connect(reached, inFlightMax);
+  }
+
+  static RialtoClient connect(ClientOptions reached, int inFlightMax) {
+    return RialtoClient.connect(
+        reached.withDeadline(BenchLimits.COMMAND_DEADLINE).withCommandsInFlightMax(inFlightMax));
   }
 
   @Override

@@ -11,11 +11,9 @@ import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.trading.Consistency;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -67,13 +65,14 @@ public record TransfersBench(int transfers, int accounts, boolean keep) {
       ProcessCluster cluster, List<RialtoClient> clients, ProgressScreen screen)
       throws IOException, InterruptedException {
     RialtoClient client = clients.get(0);
+    MakeTransferRequest repeated = TradingRequests.deposit();
     long startNanos = System.nanoTime();
-    CallResult<Transfer> first = deposit(client, 0).join();
+    CallResult<Transfer> first = deposit(client, 0, repeated).join();
     requireDone(first);
     depositTheRest(clients, screen);
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     screen.event(transfers + " transfers in " + millis + " ms");
-    CallResult<Transfer> repeat = deposit(client, 0).join();
+    CallResult<Transfer> repeat = deposit(client, 0, repeated).join();
     requireDone(repeat);
     AtomicLong cashCents = new AtomicLong();
     client.summaries(
@@ -95,7 +94,7 @@ public record TransfersBench(int transfers, int accounts, boolean keep) {
       for (int done = 1; done < transfers; done++) {
         while (inFlight.size() < Math.min(IN_FLIGHT, transfers - done)) {
           int number = done + inFlight.size();
-          inFlight.add(deposit(clients.get(number % CLIENTS), number));
+          inFlight.add(deposit(clients.get(number % CLIENTS), number, TradingRequests.deposit()));
         }
         requireDone(inFlight.remove().join());
         screen.workloadProgress(done + 1L);
@@ -105,15 +104,8 @@ public record TransfersBench(int transfers, int accounts, boolean keep) {
     }
   }
 
-  /** The ids are UUIDs, since a counter would compress and sort better than real ones do. */
-  private CompletableFuture<CallResult<Transfer>> deposit(RialtoClient client, int number) {
-    UUID id = UUID.nameUUIDFromBytes(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-    MakeTransferRequest request =
-        MakeTransferRequest.newBuilder()
-            .setClientId(id.toString())
-            .setType("deposit")
-            .setAmountCents(1)
-            .build();
+  private CompletableFuture<CallResult<Transfer>> deposit(
+      RialtoClient client, int number, MakeTransferRequest request) {
     return client.trading().transfer(AccountLoader.user(number % accounts), request);
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.chaos.bench.EtcdSweep.Trial;
 import io.rialto.chaos.bench.plan.EtcdBatching;
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ class EtcdSweepTest {
           Optional.empty(),
           1,
           false,
-          new LoadExtras(false, 0, 0, 0, List.of(), 1, 0));
+          new LoadExtras(LoadCommands.WORKLOAD, false, false, 0, 0, 0, List.of(), 1, 0));
 
   private final Trial quick = new Trial(new EtcdBatching(128, 4), 20_000, 900, 0);
   private final Trial busy = new Trial(new EtcdBatching(128, 32), 30_000, 5_000, 0);

@@ -24,6 +24,16 @@ class LoadTextTest {
   }
 
   @Test
+  void theTextSaysWhichCommandsWereSentAndHow() {
+    assertThat(LoadText.of(LoadOutcomes.json())).contains("workload, in sessions");
+    ObjectNode sessionless = LoadOutcomes.json().put("session", false);
+    assertThat(LoadText.of(sessionless.deepCopy().put("unary", true)))
+        .contains("workload, with request IDs");
+    assertThat(LoadText.of(sessionless.put("commands", "orders")))
+        .contains("orders, through client.trading()");
+  }
+
+  @Test
   void anOverloadIsNamed() {
     assertThat(LoadText.of(LoadOutcomes.json().put("unsent", 1_234)))
         .contains("1,234 were due but never sent");

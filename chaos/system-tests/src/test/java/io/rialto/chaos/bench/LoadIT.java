@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import io.rialto.chaos.bench.plan.Upheaval;
 import io.rialto.chaos.cluster.EtcdCluster;
@@ -56,7 +57,11 @@ class LoadIT {
   void aClosedLoopIsMeasuredAndComparedWithTheEngineAlone() throws Exception {
     RecordedEvents screen = new RecordedEvents();
 
-    LoadPlan plan = plan(0, Optional.empty(), new LoadExtras(false, 0, 1, 1, List.of(), 0, 1));
+    LoadPlan plan =
+        plan(
+            0,
+            Optional.empty(),
+            new LoadExtras(LoadCommands.WORKLOAD, false, false, 0, 1, 1, List.of(), 0, 1));
     LoadOutcome outcome = new LoadBench(plan, BuiltPrograms.find(), screen).run();
     NoopCeiling ceiling = NoopCeiling.of(outcome, BuiltPrograms.find(), screen);
 
@@ -85,13 +90,16 @@ class LoadIT {
   @ParameterizedTest
   @EnumSource
   void anOpenLoopGoesOnWhileColdNodesAreMeasured(Upheaval upheaval) throws Exception {
-    // One of the two clusters also covers unary calls.
-    LoadExtras extras = new LoadExtras(upheaval == Upheaval.FAILOVER, 0, 0, 0, List.of(), 0, 0);
+    // One of the two clusters also covers unary calls, and the other orders.
+    boolean unary = upheaval == Upheaval.FAILOVER;
+    LoadCommands commands = unary ? LoadCommands.WORKLOAD : LoadCommands.ORDERS;
+    LoadExtras extras = new LoadExtras(commands, false, unary, 0, 0, 0, List.of(), 0, 0);
     LoadPlan plan = plan(RATE, Optional.of(upheaval), extras);
     LoadOutcome outcome = new LoadBench(plan, BuiltPrograms.find(), new RecordedEvents()).run();
 
     assertThat(outcome.holds()).isTrue();
     assertThat(outcome.window().counts().unknown()).isZero();
+    assertThat(outcome.window().counts().done()).isPositive();
     assertThat(outcome.window().micros().getTotalCount())
         .isBetween(1L, dueWithin(outcome.window().nanos()));
     ColdStart cold = outcome.coldStart().orElseThrow();
@@ -124,7 +132,7 @@ class LoadIT {
             Optional.empty(),
             1,
             false,
-            new LoadExtras(false, 0, 0, 0, List.of(), 1, 0));
+            new LoadExtras(LoadCommands.WORKLOAD, false, false, 0, 0, 0, List.of(), 1, 0));
     ObjectNode etcd = EtcdPeer.measure(plan, BuiltPrograms.find(), new RecordedEvents());
 
     assertThat(etcd.get("version").asText()).startsWith("3.");

@@ -15,8 +15,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Measures latency at a fixed request rate on a temporary cluster. Sends the"
-          + " command mix of the real workloads in an open loop and, after a warm-up,"
-          + " measures each command from its scheduled send time.",
+          + " command mix of the real workloads, orders or transfers in an open loop and,"
+          + " after a warm-up, measures each command from its scheduled send time.",
       "Stops all processes that it started before it exits."
     })
 final class BenchLatencyVerb implements Callable<Integer> {

@@ -10,9 +10,9 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures throughput on a temporary cluster. Keeps --in-flight commands of the"
-          + " real workloads' mix in flight and, after a warm-up, reports throughput, latency"
-          + " and CPU time.",
+      "Measures throughput on a temporary cluster. Keeps --in-flight commands in flight and,"
+          + " after a warm-up, reports throughput, latency and CPU time. Sends the real"
+          + " workloads' mix, orders or transfers.",
       "Stops all processes that it started before it exits."
     })
 final class BenchThroughputVerb implements Callable<Integer> {

@@ -1,5 +1,7 @@
 package io.rialto.chaos.bench.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +19,7 @@ import io.rialto.chaos.bench.NoopCeiling;
 import io.rialto.chaos.bench.SecurePeer;
 import io.rialto.chaos.bench.StateSizes;
 import io.rialto.chaos.bench.plan.EtcdBatching;
+import io.rialto.chaos.bench.plan.LoadCommands;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import io.rialto.chaos.bench.plan.Upheaval;
 import io.rialto.chaos.cluster.EtcdCluster;
@@ -90,10 +93,26 @@ final class LoadOptions {
   private int idleSeconds;
 
   @Option(
+      names = "--commands",
+      paramLabel = "KIND",
+      defaultValue = "workload",
+      description =
+          "Commands to send: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). workload is the"
+              + " real workloads' mix of the older commands. transfers are deposits, and orders are"
+              + " market buys of one share; both have random client ids and go through"
+              + " client.trading().")
+  private LoadCommands commands;
+
+  @Option(
+      names = "--session",
+      description = "Send orders or transfers through a session instead of client.trading().")
+  private boolean session;
+
+  @Option(
       names = "--unary",
       description =
           "Send each command as a unary Execute call with a request ID, as the CLI does, instead"
-              + " of through a session.")
+              + " of through a session. Only for --commands workload.")
   private boolean unary;
 
   @Option(
@@ -131,11 +150,10 @@ final class LoadOptions {
   @Option(
       names = "--symbols",
       paramLabel = "N",
-      defaultValue = "100",
       description =
-          "Number of stock symbols; each needs one quote lookup per minute (default:"
-              + " ${DEFAULT-VALUE}).")
-  private int symbols;
+          "Number of stock symbols; each needs one quote lookup per minute (default: 100, or"
+              + " 20 with --commands orders).")
+  private Integer symbols;
 
   @Option(
       names = "--nodes",
@@ -214,12 +232,12 @@ final class LoadOptions {
         (programs, screen) -> measure(name, plan(commandsPerSecond), programs, screen));
   }
 
-  private LoadPlan plan(int commandsPerSecond) {
+  LoadPlan plan(int commandsPerSecond) {
     return new LoadPlan(
         nodes,
         heapMegabytes,
         users,
-        symbols,
+        requireNonNullElse(symbols, commands.defaultSymbols()),
         clients,
         inFlight,
         commandsPerSecond,
@@ -229,6 +247,8 @@ final class LoadOptions {
         seed,
         keep,
         new LoadExtras(
+            commands,
+            session,
             unary,
             delayScale,
             freshSeconds,
