@@ -29,6 +29,8 @@ await_url() {
 start_rialto() {
   # A state directory of its own keeps the current cluster as it is.
   export RIALTO_JVM_OPTIONS="${RIALTO_JVM_OPTIONS:-} -Drialto.state=$work/state"
+  # On a small host, a new cluster would otherwise use C1 alone.
+  export RIALTO_CLUSTER_JVM_OPTIONS="-XX:+TieredCompilation ${RIALTO_CLUSTER_JVM_OPTIONS:-}"
   "$rialto" cluster up --cluster "$work/cluster" --no-console >/dev/null
   "$rialto" console --cluster "$work/cluster" --port 0 --machine-keys "$work/keys" >"$work/gateway.log" 2>&1 &
   processes=$!

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Sourced by the launcher: adapts the JVM to its environment (locale, garbage collector, temporary folder).
+# Sourced by the launcher: adapts the JVM to its environment (locale, garbage collector, compilers, temporary folder).
 
 # A JVM reads the names of files as the locale says: one that is C, or not installed, has no letters but ASCII's. Where
 # there are others (in an argument, or where we or the cluster are) the JVM gets a locale that knows them.
@@ -46,6 +46,14 @@ choose_collector() {
       SerialGC | ParallelGC | G1GC | ZGC | ShenandoahGC | EpsilonGC) collector=-XX:-UseSerialGC ;;
     esac
   done
+}
+
+# True if the host has four cores or fewer, and the user has not chosen the compilers. JavaRuntime has the same rule.
+cluster_uses_c1() {
+  case "${RIALTO_CLUSTER_JVM_OPTIONS:-} ${RIALTO_JVM_OPTIONS:-}" in
+    *-XX:TieredStopAtLevel=* | *-XX:[+-]TieredCompilation* | *-XX:CompilationMode=*) return 1 ;;
+  esac
+  { [ "$(nproc || getconf _NPROCESSORS_ONLN)" -le 4 ]; } 2>/dev/null
 }
 
 # True if what lies in folder $1 cannot be run, for its disk is mounted so. The last mount that holds it counts.

@@ -132,6 +132,31 @@ class LauncherJvmTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "demo, 4, -Xmx2g, true",
+    "chaos, 2, '', true",
+    "demo, 5, '', false",
+    "chaos, 2, -XX:TieredStopAtLevel=4, false",
+    "bench, 2, '', false",
+    "node, 2, '', false"
+  })
+  void onlyDemoAndChaosUseC1AloneOnFewCores(String verb, int cores, String options, boolean isC1)
+      throws Exception {
+    LauncherCheckout other = LauncherCheckout.built(folder.resolve(verb + cores + isC1));
+    other.write(".rialto/archives", "");
+    other.script("cores/nproc", "#!/bin/sh\necho " + cores + "\n");
+    ProcessBuilder launcher = other.launcher(verb);
+    launcher.environment().put("PATH", other.root().resolve("cores") + ":" + System.getenv("PATH"));
+    launcher.environment().put("RIALTO_CLUSTER_JVM_OPTIONS", options);
+    launcher.environment().remove("RIALTO_JVM_OPTIONS");
+
+    String command = other.run(launcher).output();
+
+    assertThat(command).contains(" -jar ");
+    assertThat(command.contains("-XX:TieredStopAtLevel=1")).as(command).isEqualTo(isC1);
+  }
+
   /** Before adding one, start the first release of 17, of 21 and of each later JDK with it. */
   @Test
   void theFlagsForEveryJdkAreExperimentalInNone() throws IOException {

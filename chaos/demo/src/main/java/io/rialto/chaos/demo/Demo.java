@@ -56,6 +56,7 @@ public final class Demo {
     ProcessCluster cluster =
         ProcessCluster.create(
             new ClusterPlan(folder, folder, plan.nodes(), plan.delayScale(), plan.seed(), true)
+                .preferringC1()
                 .withTls(plan.secure()),
             programs,
             screen::event);

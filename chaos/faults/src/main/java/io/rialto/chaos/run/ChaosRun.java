@@ -73,6 +73,7 @@ public final class ChaosRun implements AutoCloseable {
                         plan.seed(),
                         true,
                         NodeRuntime.ofMinutes(nodeOptions()))
+                    .preferringC1()
                     .withTls(isSecure())
                     .withMachine(plan.machine().map(MachineJar::path)),
                 programs,

@@ -260,6 +260,7 @@ final class ClusterCopy {
   private void forgetProcesses() throws IOException {
     ProcessLedger former = ProcessLedger.load(directory, copied);
     new ProcessLedger(former.delayScale(), former.seed(), former.quotePolicy())
+        .withC1(former.prefersC1())
         .afterBootstrap()
         .save(directory);
     for (String name : CONSOLE_FILES) {

@@ -94,6 +94,13 @@ public record ClusterPlan(
         directory, data, nodes, delayScale, seed, guarded, nodeRuntime, quotePolicy, secure, jar);
   }
 
+  /** With C1 alone where the host has few cores. Not for benchmarks. */
+  public ClusterPlan preferringC1() {
+    NodeRuntime runtime = nodeRuntime.withC1(true);
+    return new ClusterPlan(
+        directory, data, nodes, delayScale, seed, guarded, runtime, quotePolicy, secure, machine);
+  }
+
   public ClusterPlan {
     if (nodes < 1 || nodes > ClusterLimits.NODES_MAX) {
       throw new IllegalArgumentException(

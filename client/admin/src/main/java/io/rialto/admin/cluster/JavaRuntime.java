@@ -17,6 +17,24 @@ public final class JavaRuntime {
 
   private static final String WITHOUT_OPTIMISER = "-XX:TieredStopAtLevel=1";
 
+  /** Up to here, C2 takes the cores that the starting JVMs need. The launcher has the same rule. */
+  private static final int C1_CORES_MAX = 4;
+
+  /**
+   * The thresholds keep C1 from compiling what only a start runs. Without C2, the JVM would cut the
+   * code cache to 48 MB.
+   */
+  private static final List<String> C1_ALONE =
+      List.of(
+          WITHOUT_OPTIMISER,
+          "-XX:Tier3InvocationThreshold=1000",
+          "-XX:Tier3MinInvocationThreshold=500",
+          "-XX:Tier3CompileThreshold=5000",
+          "-XX:ReservedCodeCacheSize=128m");
+
+  private static final Pattern COMPILERS =
+      Pattern.compile("-XX:(TieredStopAtLevel=.*|[+-]TieredCompilation|CompilationMode=.*)");
+
   /** Several processes share two cores: one thread collects garbage, and none spins for it. */
   private static final String ONE_COLLECTOR = "-XX:+UseSerialGC";
 
@@ -114,6 +132,24 @@ public final class JavaRuntime {
     return options.stream().anyMatch(option -> COLLECTOR.matcher(option).matches());
   }
 
+  /** Whether the user's options for servers say which compilers to use. */
+  boolean namesCompilers() {
+    return namesCompilers(options);
+  }
+
+  private static boolean namesCompilers(List<String> options) {
+    return options.stream().anyMatch(COMPILERS.asMatchPredicate());
+  }
+
+  /** Ours give way altogether, since a JVM would combine them with the user's choice. */
+  static List<String> compilers(boolean prefersC1, int cores, List<String> wanted) {
+    return prefersC1 && cores <= C1_CORES_MAX && !namesCompilers(wanted) ? C1_ALONE : List.of();
+  }
+
+  private static List<String> compilers(boolean prefersC1, List<String> wanted) {
+    return compilers(prefersC1, Runtime.getRuntime().availableProcessors(), wanted);
+  }
+
   private static List<String> words(String variable) {
     return Pattern.compile("\\S+")
         .matcher(System.getenv().getOrDefault(variable, ""))
@@ -129,12 +165,12 @@ public final class JavaRuntime {
 
   /** The command line of a node up to and with the jar; to be added to. */
   List<String> nodeCommand(NodeRuntime runtime, Path jar) {
-    return command(memory(Optional.of(runtime)), jar);
+    return command(ownFlags(Optional.of(runtime), options), jar);
   }
 
   /** The command line of another program in a node's jar, with a node's JVM options. */
   List<String> nodeCommand(NodeRuntime runtime, Path jar, String mainClass) {
-    return withMain(command(memory(Optional.of(runtime)), jar), jar, mainClass);
+    return withMain(nodeCommand(runtime, jar), jar, mainClass);
   }
 
   private static List<String> withMain(List<String> command, Path jar, String mainClass) {
@@ -146,12 +182,14 @@ public final class JavaRuntime {
 
   /** The same for a quote proxy or a simulated quote server. */
   List<String> serviceCommand(Path jar) {
-    return command(memory(Optional.empty()), jar);
+    return command(ownFlags(Optional.empty(), options), jar);
   }
 
   /** The same for the console, which is also the HTTP gateway. */
-  List<String> consoleCommand(Path jar) {
-    return command(List.of("-Xmx256m"), jar);
+  List<String> consoleCommand(Path jar, boolean prefersC1) {
+    List<String> flags = new ArrayList<>(compilers(prefersC1, options));
+    flags.add("-Xmx256m");
+    return command(flags, jar);
   }
 
   /** The same for what runs beside a cluster and has little to do. */
@@ -165,7 +203,7 @@ public final class JavaRuntime {
    * @param runtime of a node; empty for a quote proxy or a simulated quote server
    */
   public static List<String> flags(Optional<NodeRuntime> runtime) {
-    List<String> flags = memory(runtime);
+    List<String> flags = ownFlags(runtime, options());
     flags.add(ONE_COLLECTOR);
     chooseCollector(flags, options());
     flags.addAll(options());
@@ -191,7 +229,7 @@ public final class JavaRuntime {
     return flags;
   }
 
-  private static List<String> memory(Optional<NodeRuntime> runtime) {
+  private static List<String> ownFlags(Optional<NodeRuntime> runtime, List<String> wanted) {
     List<String> flags = new ArrayList<>();
     if (runtime.isPresent()) {
       int heap = runtime.get().heapMegabytes();
@@ -200,6 +238,7 @@ public final class JavaRuntime {
       flags.add("-XX:NewRatio=1");
       flags.add("-XX:MaxNewSize=" + heap * 3 / 8 + "m");
       flags.add("-Xmx" + heap + "m");
+      flags.addAll(compilers(runtime.get().prefersC1(), wanted));
     } else {
       flags.addAll(List.of("-Xms32m", "-Xmx128m", WITHOUT_OPTIMISER));
     }

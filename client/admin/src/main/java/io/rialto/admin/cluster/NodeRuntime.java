@@ -8,8 +8,10 @@ import java.util.List;
  * @param heapMegabytes the most that the heap of one node may take
  * @param shortRun whether it is for minutes: there a leader's silence is noticed sooner
  * @param options further ones of the node's program
+ * @param prefersC1 whether a quick start counts for more than speed after minutes of load
  */
-public record NodeRuntime(int heapMegabytes, boolean shortRun, List<String> options) {
+public record NodeRuntime(
+    int heapMegabytes, boolean shortRun, List<String> options, boolean prefersC1) {
 
   /** Unless another is wanted. */
   public static final int HEAP_MEGABYTES = 512;
@@ -22,6 +24,15 @@ public record NodeRuntime(int heapMegabytes, boolean shortRun, List<String> opti
           "a node needs a heap of " + HEAP_MEGABYTES_MIN + " MB at least, not " + heapMegabytes);
     }
     options = List.copyOf(options);
+  }
+
+  /** With both compilers. */
+  public NodeRuntime(int heapMegabytes, boolean shortRun, List<String> options) {
+    this(heapMegabytes, shortRun, options, false);
+  }
+
+  NodeRuntime withC1(boolean preferred) {
+    return new NodeRuntime(heapMegabytes, shortRun, options, preferred);
   }
 
   /** For nodes that stay. */

@@ -97,7 +97,9 @@ public final class ProcessCluster implements Cluster {
       plan.refuseForeignFiles();
       DurableFiles.createPrivateDirectory(plan.directory());
       DurableFiles.createPrivateDirectory(plan.data());
-      ProcessLedger ledger = new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy());
+      ProcessLedger ledger =
+          new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy())
+              .withC1(plan.nodeRuntime().prefersC1());
       ledger.save(plan.directory());
       ClusterLayout.makeCertificates(file);
       file.save(plan.directory());
@@ -151,6 +153,11 @@ public final class ProcessCluster implements Cluster {
 
   public Path directory() {
     return directory;
+  }
+
+  /** Whether its JVMs use C1 alone where the host has few cores. */
+  public synchronized boolean prefersC1() {
+    return ledger.prefersC1();
   }
 
   /** Gives the nodes another jar from their next start on; null for trading. */
@@ -448,7 +455,8 @@ public final class ProcessCluster implements Cluster {
     if (guardian != null) {
       guardian.watch(process);
     }
-    ledger = ledger.with(member, process);
+    // Else a restart from another shell would take C2 from a node that was given it.
+    ledger = ledger.with(member, process).withC1(prefersC1() && !programs.haveChosenCompilers());
     file = ClusterLayout.withProcess(file, member, process.processId());
     remember(ledger.bootstrapped());
     progress.accept("started " + member + " (process " + process.processId() + ")");
@@ -456,6 +464,7 @@ public final class ProcessCluster implements Cluster {
 
   private List<String> command(String member, boolean bootstrap) throws ClusterException {
     Programs build = builds.getOrDefault(member, programs);
+    NodeRuntime runtime = nodeRuntime.withC1(prefersC1());
     List<String> program =
         switch (member) {
           case QUOTE_SIMULATOR -> build.simulator(file, ledger);
@@ -463,8 +472,8 @@ public final class ProcessCluster implements Cluster {
               build.proxy(file, ledger.quotePolicy(), PriceSettings.of(file).words());
           default ->
               newcomers.contains(member) || file.node(member).readReplica()
-                  ? build.newcomer(file, file.node(member), nodeRuntime)
-                  : build.node(file, file.node(member), nodeRuntime, bootstrap, site);
+                  ? build.newcomer(file, file.node(member), runtime)
+                  : build.node(file, file.node(member), runtime, bootstrap, site);
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);

@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
  * @param delayScale by which the simulated quote server's delays are multiplied
  * @param seed of the simulated quote server
  * @param quotePolicy how many hits the quote proxy makes to be quick
+ * @param prefersC1 as in {@link NodeRuntime}; false in the files of releases up to 0.3.0
  * @param processes the latest process of each node and service, by id
  * @param births of these processes, by the same ids. They stand apart because earlier versions pass
  *     over what they do not know here, but not within a process
@@ -37,6 +38,7 @@ record ProcessLedger(
     double delayScale,
     long seed,
     SpeedPolicy quotePolicy,
+    boolean prefersC1,
     Map<String, ProcessMark> processes,
     Map<String, String> births) {
 
@@ -62,19 +64,19 @@ record ProcessLedger(
 
   /** Of a cluster that has not been started yet. */
   ProcessLedger(double delayScale, long seed, SpeedPolicy quotePolicy) {
-    this(false, delayScale, seed, quotePolicy, null, null);
+    this(false, delayScale, seed, quotePolicy, false, null, null);
   }
 
   ProcessLedger with(String id, ProcessMark process) {
     Map<String, ProcessMark> changed = new TreeMap<>(processes);
     changed.put(id, process);
-    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, changed, null);
+    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, prefersC1, changed, null);
   }
 
   ProcessLedger without(String id) {
     Map<String, ProcessMark> left = new TreeMap<>(processes);
     left.remove(id);
-    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, left, null);
+    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, prefersC1, left, null);
   }
 
   /** The same with the births that an earlier version has not written down. */
@@ -83,15 +85,21 @@ record ProcessLedger(
     // A change of members that was cut short has written one of the two files.
     known.keySet().retainAll(ClusterLayout.members(file));
     known.replaceAll((id, process) -> process.recognised(Programs.ownOptions(file, id)));
-    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, known, null);
+    return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, prefersC1, known, null);
   }
 
   ProcessLedger afterBootstrap() {
-    return new ProcessLedger(true, delayScale, seed, quotePolicy, processes, null);
+    return new ProcessLedger(true, delayScale, seed, quotePolicy, prefersC1, processes, null);
   }
 
   ProcessLedger withQuotes(double newDelayScale, long newSeed, SpeedPolicy newPolicy) {
-    return new ProcessLedger(bootstrapped, newDelayScale, newSeed, newPolicy, processes, null);
+    return new ProcessLedger(
+        bootstrapped, newDelayScale, newSeed, newPolicy, prefersC1, processes, null);
+  }
+
+  ProcessLedger withC1(boolean preferred) {
+    return new ProcessLedger(
+        bootstrapped, delayScale, seed, quotePolicy, preferred, processes, null);
   }
 
   boolean isRunning(String id) {
@@ -131,7 +139,7 @@ record ProcessLedger(
         .map(simulator -> ProcessMark.doubtful(simulator.processId()))
         .ifPresent(mark -> processes.put(ProcessCluster.QUOTE_SIMULATOR, mark));
     boolean bootstrapped = StoredCluster.hasData(cluster);
-    return new ProcessLedger(bootstrapped, 1, 1, SpeedPolicy.THRIFTY, processes, null);
+    return new ProcessLedger(bootstrapped, 1, 1, SpeedPolicy.THRIFTY, false, processes, null);
   }
 
   interface Update {

@@ -26,7 +26,7 @@ public final class Programs {
   private final Path proxyJar;
   private final JavaRuntime java;
 
-  private Programs(Path root, Path nodeJar, Path proxyJar, JavaRuntime java) {
+  Programs(Path root, Path nodeJar, Path proxyJar, JavaRuntime java) {
     this.root = root;
     this.nodeJar = nodeJar;
     this.proxyJar = proxyJar;
@@ -60,9 +60,19 @@ public final class Programs {
 
   /** The command line of the console, without options; to be added to. */
   public List<String> console() throws ClusterException {
-    List<String> command = java.consoleCommand(installation().jar("console"));
+    return console(false);
+  }
+
+  /** The same, with the {@link NodeRuntime#prefersC1 preference} of the nodes beside it. */
+  public List<String> console(boolean prefersC1) throws ClusterException {
+    List<String> command = java.consoleCommand(installation().jar("console"), prefersC1);
     command.add("console");
     return command;
+  }
+
+  /** Whether the user has chosen the servers' JIT compilers. */
+  boolean haveChosenCompilers() {
+    return java.namesCompilers();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.rialto.admin.helper;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.Launch;
 import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.ConsoleUrl;
@@ -26,6 +27,7 @@ final class ConsoleKeeper {
   private final Path directory;
   private final Programs programs;
   private final int port;
+  private final boolean prefersC1;
 
   /** Guarded by this. */
   private Process console;
@@ -35,6 +37,7 @@ final class ConsoleKeeper {
   ConsoleKeeper(Path directory, Programs programs) throws IOException {
     this.directory = directory;
     this.programs = programs;
+    this.prefersC1 = ProcessCluster.open(directory, programs, line -> {}).prefersC1();
     // A reverse proxy has the port in its configuration.
     this.port =
         ConsoleUrl.saved(directory).isPresent()
@@ -71,7 +74,7 @@ final class ConsoleKeeper {
   }
 
   private Process start() throws IOException {
-    List<String> command = programs.console();
+    List<String> command = programs.console(prefersC1);
     command.addAll(
         List.of(
             "--cluster",

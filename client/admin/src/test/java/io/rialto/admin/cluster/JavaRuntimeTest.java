@@ -36,6 +36,30 @@ class JavaRuntimeTest {
     assertThat(command.contains("-XX:NewRatio=1")).isEqualTo(isSerial);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, 4, -Da=b, true",
+    "true, 1, -Xmx2g, true",
+    "true, 5, -Da=b, false",
+    "false, 2, -Da=b, false",
+    "true, 2, -XX:TieredStopAtLevel=4, false",
+    "true, 2, -XX:+TieredCompilation, false",
+    "true, 2, -XX:-TieredCompilation, false",
+    "true, 2, -XX:CompilationMode=high-only, false"
+  })
+  void fewCoresGetC1AloneUnlessCompilersAreNamed(
+      boolean prefersC1, int cores, String option, boolean isC1) {
+    List<String> flags = JavaRuntime.compilers(prefersC1, cores, List.of(option));
+
+    assertThat(flags.contains("-XX:TieredStopAtLevel=1")).isEqualTo(isC1);
+    assertThat(flags.isEmpty()).isEqualTo(!isC1);
+  }
+
+  @Test
+  void theNodesOfAPlainPlanHaveBothCompilers() {
+    assertThat(nodeCommand(List.of())).noneMatch(word -> word.startsWith("-XX:Tier"));
+  }
+
   private static List<String> nodeCommand(List<String> options) {
     return new JavaRuntime("java", Path.of("root"), options)
         .nodeCommand(NodeRuntime.ofMinutes(List.of()), Path.of("node.jar"));

@@ -30,6 +30,26 @@ class ProcessClusterTest {
   }
 
   @Test
+  void aClusterPrefersC1UntilAMemberIsStartedWithOtherCompilers() throws IOException {
+    ClusterPlan plan = new ClusterPlan(work, work, 3, 1, 1, false);
+    assertThat(plan.nodeRuntime().prefersC1()).isFalse();
+    ProcessCluster.create(plan.preferringC1(), null, line -> {});
+
+    assertThat(prefersC1AfterLaunch("n1", "-Xmx2g")).isTrue();
+    assertThat(prefersC1AfterLaunch("n2", "-XX:TieredStopAtLevel=4")).isFalse();
+    assertThat(prefersC1AfterLaunch("n3", "-Xmx2g")).isFalse();
+  }
+
+  /** The node's program is {@code true}, which ends at once. */
+  private boolean prefersC1AfterLaunch(String node, String option) throws IOException {
+    Path jar = work.resolve("node.jar");
+    Programs programs =
+        new Programs(work, jar, jar, new JavaRuntime("true", work, List.of(option)));
+    ProcessCluster.open(work, programs, line -> {}).launch(node);
+    return ProcessCluster.open(work, null, line -> {}).prefersC1();
+  }
+
+  @Test
   void theFoldersOfANewClusterArePrivateToTheirOwner() throws IOException {
     ClusterPlan plan =
         new ClusterPlan(work.resolve("a/cluster"), work.resolve("data"), 1, 1, 1, false);

@@ -27,6 +27,7 @@ class ProcessLedgerTest {
     ProcessLedger ledger = ProcessLedger.load(FIRST_RELEASE, file);
 
     assertThat(ledger.bootstrapped()).isTrue();
+    assertThat(ledger.prefersC1()).isFalse();
     assertThat(ledger.quotePolicy()).isEqualTo(SpeedPolicy.THRIFTY);
     assertThat(ledger.processes())
         .hasSize(5)

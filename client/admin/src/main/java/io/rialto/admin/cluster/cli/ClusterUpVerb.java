@@ -257,7 +257,8 @@ final class ClusterUpVerb implements Callable<Integer> {
       return layAround(orphaned.get(), place, programs, progress);
     }
     if (!Files.exists(place.resolve(ClusterFile.NAME))) {
-      return ProcessCluster.create(plan(place, NODES, contest.isAsked()), programs, progress);
+      ClusterPlan plan = plan(place, NODES, contest.isAsked()).preferringC1();
+      return ProcessCluster.create(plan, programs, progress);
     }
     ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
     Leftovers.refuseIfUp(cluster);
