@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -60,11 +59,7 @@ public final class FitnessMonitor implements AutoCloseable {
   }
 
   public void start(RaftServer.Division server) {
-    sampling.scheduleWithFixedDelay(
-        new Sampler(server, this::sampled),
-        Sampler.DELAY_MILLIS,
-        Sampler.DELAY_MILLIS,
-        TimeUnit.MILLISECONDS);
+    new Sampler(server, this::sampled, sampling).schedule();
   }
 
   private void sampled(Sample sample) {
@@ -131,6 +126,6 @@ public final class FitnessMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    sampling.shutdown();
+    sampling.shutdownNow();
   }
 }

@@ -1,5 +1,7 @@
 package io.rialto.node.raft.fitness;
 
+import io.rialto.node.ops.Limits;
+
 /**
  * One second of a node. A longer pause of the process is one sample too, so it cannot fill a
  * window.
@@ -20,6 +22,11 @@ record Sample(
     long appliedIndex) {
   boolean isBlocked() {
     return isWriting && fsyncs == 0;
+  }
+
+  /** Whether the log got little more than its entry of each second, and nothing looks slow. */
+  boolean isIdle() {
+    return fsyncs <= 2 && !isWriting && cpuWaitMicros < Limits.SLOW_MILLIS_MIN * 1_000 / 4;
   }
 
   long backlog() {

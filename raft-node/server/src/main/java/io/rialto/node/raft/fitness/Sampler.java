@@ -4,30 +4,37 @@ import com.sun.management.OperatingSystemMXBean;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.PatchContext.Flushes;
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Measures a node. It must run on a thread of its own with a fixed delay of {@link #DELAY_MILLIS}:
- * by how much it is late is how long threads wait for a CPU. It takes none of Ratis' locks, which a
- * thread may hold while it waits for a hung disk.
+ * Measures a node. It must have a thread of its own: by how much it wakes late is how long threads
+ * wait for a CPU. It takes none of Ratis' locks, which a thread may hold while it waits for a hung
+ * disk.
  */
 final class Sampler implements Runnable {
   /** Well below the 100 ms in which Linux enforces a CPU limit. */
-  static final long DELAY_MILLIS = 25;
+  private static final long DELAY_MILLIS = 25;
+
+  /** Longer by that period, so it meets a CPU limit in the same phase and is just as late. */
+  private static final long IDLE_DELAY_MILLIS = DELAY_MILLIS + 100;
 
   private final OperatingSystemMXBean system =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
   private final RaftServer.Division server;
   private final PatchContext log;
   private final Consumer<Sample> listener;
+  private final ScheduledExecutorService thread;
+  private long delayMillis = DELAY_MILLIS;
   private Flushes flushesBefore;
   private long cpuNanosBefore;
   private long startNanos;
   private int runs;
 
-  Sampler(RaftServer.Division server, Consumer<Sample> listener) {
+  Sampler(RaftServer.Division server, Consumer<Sample> listener, ScheduledExecutorService thread) {
+    this.thread = thread;
     this.server = server;
     this.listener = listener;
     log = PatchContext.of(server);
@@ -41,25 +48,36 @@ final class Sampler implements Runnable {
     runs = 0;
   }
 
+  /** It goes on until its thread is shut down. */
+  void schedule() {
+    thread.schedule(this, delayMillis, TimeUnit.MILLISECONDS);
+  }
+
   @Override
   public void run() {
     runs++;
     long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos);
-    if (micros < TimeUnit.SECONDS.toMicros(1)) {
-      return;
+    if (micros >= TimeUnit.SECONDS.toMicros(1)) {
+      endSample(micros);
     }
+    schedule();
+  }
+
+  private void endSample(long micros) {
     Flushes flushes = log.flushes();
     long fsyncs = flushes.count() - flushesBefore.count();
-    listener.accept(
+    Sample sample =
         new Sample(
             fsyncs,
             TimeUnit.NANOSECONDS.toMicros(flushes.nanos() - flushesBefore.nanos())
                 / Math.max(1, fsyncs),
             !log.lastWrite().isDone(),
-            Math.max(0, micros / runs - TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS)),
+            Math.max(0, micros / runs - TimeUnit.MILLISECONDS.toMicros(delayMillis)),
             (system.getProcessCpuTime() - cpuNanosBefore) / micros,
             server.getRaftLog().getLastCommittedIndex(),
-            server.getInfo().getLastAppliedIndex()));
+            server.getInfo().getLastAppliedIndex());
+    listener.accept(sample);
+    delayMillis = sample.isIdle() ? IDLE_DELAY_MILLIS : DELAY_MILLIS;
     begin(flushes);
   }
 }

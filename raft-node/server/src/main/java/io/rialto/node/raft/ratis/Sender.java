@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.ratis.ReplyListener;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -30,7 +31,7 @@ final class Sender extends GrpcLogAppender implements ReplyListener {
 
   private final SnapshotSource source = (SnapshotSource) getServer().getStateMachine();
   private final SnapshotClearance clearance = new SnapshotClearance(source);
-  private final WakeUp wakeUp = new WakeUp(this);
+  private final WakeUp wakeUp = new WakeUp(this, Duration.ZERO);
   private final RequestTimeouts timeouts = new RequestTimeouts(System::nanoTime);
   private final LostEntryDetector losses = new LostEntryDetector();
 

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
@@ -8,19 +9,20 @@ import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ForwardingE
 /** Shortens the path of an entry through the threads of a Ratis server. */
 public final class ThreadSwitches {
   private static final String LOG_WRITER = "SegmentedRaftLogWorker";
+  private static final Duration APPLY_REST = Duration.ofSeconds(1);
 
   private ThreadSwitches() {}
 
   /**
    * Has a follower acknowledge entries on the thread that fsynced them, and keeps the apply thread
-   * from missing a commit ({@link WakeUp}), which would cost 100 ms.
+   * from missing a commit ({@link WakeUp}), so that it need not look every 100 ms.
    *
    * @param server has been started
    */
   public static void shorten(RaftServer.Division server) {
     BooleanSupplier isLogLocked = RatisInternals.logLock(server.getRaftLog())::isWriteLocked;
     RatisInternals.replaceServerExecutor(server, pool -> new Acknowledger(pool, isLogLocked));
-    RatisInternals.replaceApplySignal(server, new WakeUp(server.getMemberId()));
+    RatisInternals.replaceApplySignal(server, new WakeUp(server.getMemberId(), APPLY_REST));
   }
 
   /**

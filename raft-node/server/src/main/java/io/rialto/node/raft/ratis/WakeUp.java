@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
@@ -10,12 +11,15 @@ import org.apache.ratis.util.AwaitForSignal;
  */
 final class WakeUp extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
+  private final long restNanosMin;
 
   /**
    * @param name what {@link #toString} begins with
+   * @param restMin replaces any shorter timeout, for a thread that polls although it is signalled
    */
-  WakeUp(Object name) {
+  WakeUp(Object name, Duration restMin) {
     super(name);
+    restNanosMin = restMin.toNanos();
   }
 
   @Override
@@ -27,7 +31,8 @@ final class WakeUp extends AwaitForSignal {
   /** Ends early, and then with true, if there was a signal since the last rest ended. */
   @Override
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
-    boolean signalled = signals.tryAcquire(time, unit);
+    boolean signalled =
+        signals.tryAcquire(Math.max(restNanosMin, unit.toNanos(time)), TimeUnit.NANOSECONDS);
     signals.drainPermits();
     return signalled;
   }

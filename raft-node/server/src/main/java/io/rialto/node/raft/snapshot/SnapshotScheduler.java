@@ -55,7 +55,8 @@ public final class SnapshotScheduler implements AutoCloseable {
   private void maintain() {
     try {
       host.requireSound();
-      if (!turns.isMine() && !upkeep.isFlushOverdue()) {
+      boolean isDue = upkeep.isSnapshotDue() || upkeep.isFlushDue();
+      if (!isDue || (!turns.isMine() && !upkeep.isFlushOverdue())) {
         return;
       }
       boolean snapshot =

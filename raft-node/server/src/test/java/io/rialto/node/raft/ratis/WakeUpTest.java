@@ -3,14 +3,17 @@ package io.rialto.node.raft.ratis;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class WakeUpTest {
   private static final long PATIENCE_SECONDS = 60;
 
-  private final WakeUp wakeUp = new WakeUp("n1");
+  private final WakeUp wakeUp = new WakeUp("n1", Duration.ZERO);
 
   @Test
   void aSignalBeforeTheRestEndsIt() throws Exception {
@@ -46,6 +49,19 @@ class WakeUpTest {
     wakeUp.signal();
     assertThat(rest.get(PATIENCE_SECONDS, SECONDS)).isTrue();
     resting.join();
+  }
+
+  @Test
+  void aThreadThatWouldPollRestsUntilItIsSignalled() throws Exception {
+    WakeUp patient = new WakeUp("n1", Duration.ofSeconds(PATIENCE_SECONDS));
+    FutureTask<Boolean> rest = new FutureTask<>(() -> patient.await(0, MILLISECONDS));
+    Thread resting = new Thread(rest);
+    resting.start();
+    await().until(() -> rest.isDone() || resting.getState() == Thread.State.TIMED_WAITING);
+
+    patient.signal();
+
+    assertThat(rest.get(PATIENCE_SECONDS, SECONDS)).isTrue();
   }
 
   @Test
