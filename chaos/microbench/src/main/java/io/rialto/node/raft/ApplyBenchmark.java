@@ -3,6 +3,8 @@ package io.rialto.node.raft;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.apply.EntryDecoder;
@@ -11,11 +13,14 @@ import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -33,7 +38,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What a command costs on the thread that applies: the machine's rules, and the store's batch. */
+/**
+ * What a command costs on the thread that applies: the machine's rules, and the store's batch. Each
+ * iteration also prints the CPU time of all threads, which includes flushes and compactions.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -45,7 +53,20 @@ public class ApplyBenchmark {
   private static final int OPERATIONS = 4_096;
 
   private static final int COMMANDS_PER_SECOND = 50_000;
-  private static final int COMMANDS_A_FLUSH = 50_000;
+  private static final int COMMANDS_A_FLUSH = 100_000;
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  /** Or "transfers", or "orders". */
+  @Param("workload")
+  public String commands;
+
+  /** The client ids that transfers and orders have stored when the warm-up begins. */
+  @Param("2000000")
+  public long ids;
+
+  /** Whether each further id ends the oldest one's retention. */
+  @Param("false")
+  public boolean expire;
 
   @Param({"1000", "100000"})
   public int users;
@@ -56,12 +77,17 @@ public class ApplyBenchmark {
   private Path folder;
   private StateStore store;
   private Chassis machine;
-  private GeneratedEntries entries;
+  private EntrySource entries;
   private final EntryDecoder decoder = new EntryDecoder(HostedTrading.forThisHeap());
   private final List<Entry> batch = new ArrayList<>();
   private EntryResult result;
   private long index;
-  private long commands;
+  private long made;
+  private long madeBefore;
+  private long cpuNanosBefore;
+
+  /** The CPU time in which entries were made. */
+  private long makingNanos;
 
   /** A state that has gone through a few commands of each user. */
   @Setup(Level.Trial)
@@ -69,24 +95,54 @@ public class ApplyBenchmark {
     folder = Files.createTempDirectory("rialto-microbench-");
     store = StateStore.open(folder.resolve("state"), StoreOptions.standard());
     machine = Trading.chassis(store.reader(), MachineLimits.standard());
-    entries = new GeneratedEntries(users, operationsPerEntry, COMMANDS_PER_SECOND);
-    batch.add(decoder.decode(++index, 1, entries.openSession()));
+    entries =
+        switch (commands) {
+          case "workload" -> new GeneratedEntries(users, operationsPerEntry, COMMANDS_PER_SECOND);
+          case "transfers", "orders" ->
+              new GeneratedCalls(commands.equals("orders"), users, operationsPerEntry, ids, expire);
+          default ->
+              throw new IllegalArgumentException("commands must be workload, transfers or orders");
+        };
+    batch.add(decoder.decode(++index, 1, entries.first()));
     applyAndWrite();
-    for (long filled = 0; filled < 3L * users; filled += OPERATIONS) {
+    boolean areCalls = entries instanceof GeneratedCalls;
+    while (made < (areCalls ? ids : 3L * users)) {
       next();
-      applyAndWrite();
+      for (Result each : applyAndWrite().results()) {
+        if (areCalls && each.reply().outcome() != Outcome.OK) {
+          throw new IllegalStateException("a command was rejected: " + each.reply().message());
+        }
+      }
     }
+  }
+
+  @Setup(Level.Iteration)
+  public void beginIteration() {
+    madeBefore = made;
+    cpuNanosBefore = cpuNanos();
+  }
+
+  @TearDown(Level.Iteration)
+  public void endIteration() {
+    double micros = (cpuNanos() - cpuNanosBefore) / 1e3 / (made - madeBefore);
+    System.out.printf(Locale.ROOT, "[all threads: %.2f us of CPU time a command] ", micros);
+  }
+
+  private long cpuNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - makingNanos;
   }
 
   /** Not measured. */
   @Setup(Level.Invocation)
   public void next() {
+    makingNanos -= THREADS.getCurrentThreadCpuTime();
     batch.clear();
-    for (int made = 0; made < OPERATIONS; made += operationsPerEntry) {
+    for (int added = 0; added < OPERATIONS; added += operationsPerEntry) {
       batch.add(decoder.decode(++index, 1, entries.next()));
     }
-    commands += OPERATIONS;
-    if (commands % COMMANDS_A_FLUSH < OPERATIONS) {
+    makingNanos += THREADS.getCurrentThreadCpuTime();
+    made += OPERATIONS;
+    if (made % COMMANDS_A_FLUSH < OPERATIONS) {
       store.flush();
     }
   }

@@ -21,7 +21,7 @@ import java.util.Set;
  * Log entries as a leader under load makes them: commands of the real workloads' mix in one
  * session, a user's together, each symbol's price renewed every 60 s. One thread.
  */
-final class GeneratedEntries {
+final class GeneratedEntries implements EntrySource {
   private static final long START_MILLIS = 1_700_000_000_000L;
   private static final int SYMBOLS = 100;
   private static final long PRICE_CENTS = 12_345;
@@ -48,15 +48,16 @@ final class GeneratedEntries {
     this.millisAnEntry = Math.max(1, 1_000L * operations / commandsPerSecond);
   }
 
-  /** The first of all. */
-  LogEntry openSession() {
+  @Override
+  public LogEntry first() {
     return begin()
         .addOperations(
             LoggedOperation.newBuilder().setOpenSession(OpenSession.getDefaultInstance()))
         .build();
   }
 
-  LogEntry next() {
+  @Override
+  public LogEntry next() {
     millis += millisAnEntry;
     if (millis - quotedAtMillis > 60_000) {
       quoted.clear();
