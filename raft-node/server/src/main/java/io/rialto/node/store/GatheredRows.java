@@ -17,8 +17,11 @@ final class GatheredRows {
   private UnwrittenRows changing = new UnwrittenRows();
   private UnwrittenRows leaving;
 
-  /** Empty, and of the size that is needed: to grow another would cost more than to keep it. */
-  private UnwrittenRows spare = new UnwrittenRows();
+  /**
+   * The rows of the last write, which stay until the next one needs their memory. So a row that
+   * changes all the time is never read from the database. Null during a write.
+   */
+  private UnwrittenRows written = new UnwrittenRows();
 
   /**
    * Takes one entry's changes.
@@ -30,14 +33,13 @@ final class GatheredRows {
     return changing.bytes();
   }
 
-  /** The row's newest value if it is among these, none if the database has it. */
+  /** The row's newest value if it is in memory, none if only the database can tell. */
   synchronized Found find(Table table, byte[] key) {
     if (changing.contains(table, key)) {
       return new Found(changing.value(table, key));
     }
-    return leaving != null && leaving.contains(table, key)
-        ? new Found(leaving.value(table, key))
-        : null;
+    UnwrittenRows older = leaving == null ? written : leaving;
+    return older.contains(table, key) ? new Found(older.value(table, key)) : null;
   }
 
   synchronized boolean hasRowsOf(Table table) {
@@ -70,26 +72,23 @@ final class GatheredRows {
   synchronized UnwrittenRows leave() {
     if (!changing.isEmpty()) {
       leaving = changing;
-      changing = spare;
-      spare = null;
+      changing = written;
+      changing.clear();
+      written = null;
     }
     return leaving;
   }
 
   /** What was leaving is in the database. */
-  void left() {
-    UnwrittenRows written = swapOut();
-    written.clear();
-    keep(written);
-  }
-
-  private synchronized UnwrittenRows swapOut() {
-    UnwrittenRows written = leaving;
+  synchronized void left() {
+    written = leaving;
     leaving = null;
-    return written;
   }
 
-  private synchronized void keep(UnwrittenRows empty) {
-    spare = empty;
+  /** The database may have changed otherwise than by a write of these rows. */
+  synchronized void forgetWritten() {
+    if (written != null) {
+      written.clear();
+    }
   }
 }

@@ -4,7 +4,6 @@ import io.rialto.node.machine.rows.Table;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,9 +37,6 @@ final class RowBuffer {
 
   /** A buffer that was mostly unused so many times in a row gives its memory back. */
   private static final int UNDERUSES_MAX = 3;
-
-  /** Random, so that users cannot choose keys that collide. It influences no result. */
-  private static final long MULTIPLIER = new SecureRandom().nextLong() | 1;
 
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
@@ -254,10 +250,6 @@ final class RowBuffer {
   }
 
   private static int hash(byte[] key) {
-    long hash = key.length;
-    for (byte each : key) {
-      hash = Long.rotateLeft((hash + each) * MULTIPLIER, Integer.SIZE);
-    }
-    return hashIn(hash * MULTIPLIER);
+    return hashIn(KeyHash.of(key));
   }
 }

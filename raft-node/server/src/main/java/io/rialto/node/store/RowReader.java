@@ -16,11 +16,17 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 
 /** Reads rows: the newest ones, or those of the snapshot that the read options name. */
 final class RowReader implements StateReader {
   /** RocksDB steps over a few older versions of a key, and seeks past the rest. */
   private static final long STEPS_PER_KEY_MAX = 12;
+
+  /** Of {@link #visitKeys}: a few milliseconds in all, and some tens for one run of tombstones. */
+  private static final int PART_STEPS_MAX = 8_192;
+
+  static final int PART_TOMBSTONE_RUN_MAX = 1 << 17;
 
   private final RocksDB database;
   private final Function<Table, ColumnFamilyHandle> families;
@@ -77,6 +83,35 @@ final class RowReader implements StateReader {
       }
       rows.status();
     } catch (RocksDBException e) {
+      throw failure("cannot scan " + table, e);
+    }
+  }
+
+  /**
+   * Visits keys in order, for a bounded number of steps over rows and tombstones.
+   *
+   * @return the key at which to go on, which is {@code from} if too many tombstones follow it; null
+   *     at the table's end
+   */
+  byte[] visitKeys(Table table, byte[] from, Consumer<byte[]> visitor) {
+    byte[] next = from;
+    try (Cursor cursor = new Cursor(table, new KeyRange(from, null), PART_TOMBSTONE_RUN_MAX)) {
+      long steps = cursor.seek();
+      while (cursor.rows.isValid()) {
+        byte[] key = RowKeys.row(cursor.rows.key());
+        visitor.accept(key);
+        next = KeyRange.after(key);
+        if (++steps >= PART_STEPS_MAX) {
+          return next;
+        }
+        steps += cursor.next();
+      }
+      cursor.rows.status();
+      return null;
+    } catch (RocksDBException e) {
+      if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+        return next;
+      }
       throw failure("cannot scan " + table, e);
     }
   }

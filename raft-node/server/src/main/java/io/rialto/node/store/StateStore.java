@@ -52,6 +52,10 @@ public final class StateStore implements AutoCloseable {
   private static final long UNWRITTEN_BYTES_MAX =
       Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 32);
 
+  /** A 32nd of the heap: in 512 MB, enough for 16 million ids. */
+  private static final long ID_FILTER_BYTES_MAX =
+      Math.min(1L << 30, Runtime.getRuntime().maxMemory() / 32);
+
   private static final String WRITE_STALLS = "rocksdb.cf-write-stall-stats";
 
   private final Consumer<StoreException> failed;
@@ -65,6 +69,7 @@ public final class StateStore implements AutoCloseable {
 
   private final GatheredRows gathered = new GatheredRows();
   private final TombstoneRanges tombstones;
+  private final KeyFilter clientIds;
   private final long unwrittenBytesMax;
 
   /** Brief views hold the read lock, so that no entry's changes come in meanwhile. */
@@ -111,6 +116,13 @@ public final class StateStore implements AutoCloseable {
     RowReader rows = new RowReader(database, this::family, latest, thrown -> {});
     resident = ResidentRows.of(rows);
     tombstones = new TombstoneRanges(rows);
+    RowReader keys = new RowReader(database, this::family, latest, this::viewFailed);
+    clientIds =
+        new KeyFilter(
+            Table.CLIENT_IDS,
+            ID_FILTER_BYTES_MAX,
+            (from, visitor) -> keys.visitKeys(Table.CLIENT_IDS, from, visitor),
+            this::writeOut);
   }
 
   /** Opens the database in the directory, creating an empty one if there is none. */
@@ -148,6 +160,7 @@ public final class StateStore implements AutoCloseable {
     } finally {
       briefViews.writeLock().unlock();
     }
+    clientIds.written(changes);
     if (bytes >= unwrittenBytesMax) {
       writeOut();
     }
@@ -210,7 +223,7 @@ public final class StateStore implements AutoCloseable {
     return new StateReader() {
       @Override
       public byte[] get(Table table, byte[] key) {
-        return newest.get(table, key);
+        return clientIds.get(table, key, newest);
       }
 
       @Override
@@ -308,6 +321,7 @@ public final class StateStore implements AutoCloseable {
       }
       writeOut();
       database.write(writeOptions, deletions);
+      gathered.forgetWritten();
       // Range tombstones slow every read of the memtable that has them.
       flush();
     } catch (RocksDBException e) {

@@ -10,7 +10,7 @@ class GatheredRowsTest {
   private final GatheredRows rows = new GatheredRows();
 
   @Test
-  void whatIsBeingWrittenIsFoundUntilItIsWrittenAndHiddenByWhatComesMeanwhile() {
+  void whatIsWrittenIsFoundUntilTheNextWriteAndHiddenByWhatComesMeanwhile() {
     put("a", "1");
     put("b", "1");
     put("c", null);
@@ -27,9 +27,16 @@ class GatheredRowsTest {
     assertThat(leaving.contains(Table.ACCOUNTS, bytes("d"))).isFalse();
 
     rows.left();
-    assertThat(found("a")).isEqualTo("not here");
+    assertThat(found("a")).isEqualTo("1");
     assertThat(found("b")).isEqualTo("2");
-    assertThat(found("c")).isEqualTo("not here");
+    assertThat(found("c")).isEqualTo("deleted");
+
+    rows.leave();
+    assertThat(found("a")).as("the next write takes its memory").isEqualTo("not here");
+    rows.left();
+    assertThat(found("b")).isEqualTo("2");
+    rows.forgetWritten();
+    assertThat(found("b")).isEqualTo("not here");
   }
 
   @Test
