@@ -134,7 +134,7 @@ final class OperationDesk {
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
     RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
     session.record(lowest, operation.sequence(), moment, encode(record));
-    return new Result(reply, false, body(record, bodies));
+    return new Result(reply, false, body(record.summaryOf(), bodies));
   }
 
   private Result apply(
@@ -164,11 +164,12 @@ final class OperationDesk {
           moment);
     }
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
-    RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
     if (isProtected) {
+      RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
       requests.record(requestId, operation.command().user(), moment, place, encode(record));
     }
-    return new Result(reply, false, body(record, bodies));
+    return new Result(
+        reply, false, body(RecordedReply.summaryOf(operation.command(), reply), bodies));
   }
 
   /** Quotas change results, so they begin with storage format 6. */
@@ -259,12 +260,11 @@ final class OperationDesk {
   }
 
   private static Result again(RecordedReply recorded, Function<String, Body> bodies) {
-    return new Result(recorded.reply(), true, body(recorded, bodies));
+    return new Result(recorded.reply(), true, body(recorded.summaryOf(), bodies));
   }
 
-  private static Body body(RecordedReply recorded, Function<String, Body> bodies) {
-    boolean hasBody = bodies != null && !recorded.summaryOf().isEmpty();
-    return hasBody ? bodies.apply(recorded.summaryOf()) : null;
+  private static Body body(String summaryOf, Function<String, Body> bodies) {
+    return bodies == null || summaryOf.isEmpty() ? null : bodies.apply(summaryOf);
   }
 
   private static Result unknownSession(long session, Moment moment) {

@@ -20,8 +20,11 @@ public record RecordedReply(CommandDigest command, String summaryOf, Reply reply
   private static final int COMMAND = 1;
 
   public static RecordedReply of(MachineCommand command, Reply reply, CommandDigest.Maker digests) {
-    boolean showsAccount = command.onlyLooks() && reply.outcome() == Outcome.OK;
-    return new RecordedReply(digests.of(command), showsAccount ? command.user() : "", reply);
+    return new RecordedReply(digests.of(command), summaryOf(command, reply), reply);
+  }
+
+  static String summaryOf(MachineCommand command, Reply reply) {
+    return command.onlyLooks() && reply.outcome() == Outcome.OK ? command.user() : "";
   }
 
   public static RecordedReply cancelled(Reply reply) {

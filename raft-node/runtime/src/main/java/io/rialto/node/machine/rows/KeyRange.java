@@ -16,7 +16,7 @@ public record KeyRange(byte[] from, byte[] to) {
   }
 
   /** Null stands for the table's end. */
-  static boolean isBefore(byte[] one, byte[] other) {
+  public static boolean isBefore(byte[] one, byte[] other) {
     return one != null && (other == null || Arrays.compareUnsigned(one, other) < 0);
   }
 

@@ -261,7 +261,7 @@ final class Actions {
   }
 
   private static LogPosition position(Job job) {
-    return LogPosition.ofId(job.action.getId()).orElseThrow();
+    return LogPosition.ofOwnId(job.action.getId());
   }
 
   private static Answer receipt(Answer verdict, Action.Builder action) {

@@ -28,6 +28,15 @@ record LogPosition(long index, int place) {
         : Optional.empty();
   }
 
+  /** The same for an id that {@link #id} has made, which needs no check. */
+  static LogPosition ofOwnId(String id) {
+    int first = id.indexOf('-');
+    int second = id.indexOf('-', first + 1);
+    return new LogPosition(
+        Long.parseLong(id, first + 1, second, 10),
+        Integer.parseInt(id, second + 1, id.length(), 10));
+  }
+
   /** Ends a key so that the newest sorts first. */
   byte[] endKey(RowEncoder key) {
     return key.fixed8(Long.MAX_VALUE - index).fixed4(Integer.MAX_VALUE - place).toBytes();

@@ -36,7 +36,7 @@ final class Orders {
   }
 
   static LogPosition position(Order order) {
-    return LogPosition.ofId(order.getId()).orElseThrow();
+    return LogPosition.ofOwnId(order.getId());
   }
 
   static boolean isExpiredAt(Order order, long millis) {

@@ -263,6 +263,7 @@ class OrdersAndEventsTest {
       String text = cursor.text();
       assertThat(EventCursor.parse(text)).contains(cursor);
       assertThat(LogPosition.ofId(position.id(cursor.incarnation()))).contains(position);
+      assertThat(LogPosition.ofOwnId(position.id(cursor.incarnation()))).isEqualTo(position);
       assertThat(EventCursor.parse(text.substring(0, random.nextInt(text.length())))).isEmpty();
       String damaged =
           new StringBuilder(text)
