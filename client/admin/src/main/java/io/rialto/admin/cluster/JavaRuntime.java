@@ -132,9 +132,9 @@ public final class JavaRuntime {
     return options.stream().anyMatch(option -> COLLECTOR.matcher(option).matches());
   }
 
-  /** Whether the user's options for servers say which compilers to use. */
-  boolean namesCompilers() {
-    return namesCompilers(options);
+  /** Whether the user's options for servers ask for other compilers than C1 alone. */
+  boolean namesOtherCompilers() {
+    return namesCompilers(options) && !options.contains(WITHOUT_OPTIMISER);
   }
 
   private static boolean namesCompilers(List<String> options) {

@@ -70,9 +70,9 @@ public final class Programs {
     return command;
   }
 
-  /** Whether the user has chosen the servers' JIT compilers. */
+  /** Whether the user has chosen other JIT compilers for the servers than C1 alone. */
   boolean haveChosenCompilers() {
-    return java.namesCompilers();
+    return java.namesOtherCompilers();
   }
 
   /**

@@ -36,6 +36,7 @@ class ProcessClusterTest {
     ProcessCluster.create(plan.preferringC1(), null, line -> {});
 
     assertThat(prefersC1AfterLaunch("n1", "-Xmx2g")).isTrue();
+    assertThat(prefersC1AfterLaunch("n1", "-XX:TieredStopAtLevel=1")).isTrue();
     assertThat(prefersC1AfterLaunch("n2", "-XX:TieredStopAtLevel=4")).isFalse();
     assertThat(prefersC1AfterLaunch("n3", "-Xmx2g")).isFalse();
   }
