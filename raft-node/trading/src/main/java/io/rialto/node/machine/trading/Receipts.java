@@ -44,7 +44,7 @@ final class Receipts {
     }
     // Not from the table's start: the store would step over all that earlier entries deleted.
     byte[] from = new RowEncoder().fixed8(oldestEndMillis).toBytes();
-    List<byte[]> over = new ArrayList<>();
+    List<Rows.Row> over = new ArrayList<>();
     oldestEndMillis = NONE;
     rows.scan(
         Table.RECEIPT_ENDS,
@@ -53,7 +53,7 @@ final class Receipts {
         (key, row) -> {
           long endMillis = new RowDecoder(key).fixed8();
           if (isOver(endMillis) && over.size() < MachineLimits.RECEIPTS_DELETED_MAX) {
-            return over.add(key.clone());
+            return over.add(new Rows.Row(Table.RECEIPT_ENDS, key.clone(), row.clone()));
           }
           oldestEndMillis = endMillis;
           return false;
@@ -130,12 +130,12 @@ final class Receipts {
     oldestEndMillis = Math.min(oldestEndMillis, steadyMillis);
   }
 
-  private void delete(byte[] endKey) {
-    LogPosition position = LogPosition.decode(new RowDecoder(endKey, Long.BYTES));
-    RowDecoder row = new RowDecoder(rows.get(Table.RECEIPT_ENDS, endKey));
+  private void delete(Rows.Row end) {
+    LogPosition position = LogPosition.decode(new RowDecoder(end.key(), Long.BYTES));
+    RowDecoder row = new RowDecoder(end.value());
     ReceiptFolder folder = new ReceiptFolder(rows, row.text(), row.byte1());
     String clientId = folder.clientIdIn(folder.at(position));
-    rows.delete(Table.RECEIPT_ENDS, endKey);
+    rows.delete(Table.RECEIPT_ENDS, end.key());
     rows.delete(Table.RECEIPTS, folder.key(position));
     rows.delete(Table.CLIENT_IDS, folder.key(clientId));
     if (folder.holdsOrders()) {
