@@ -48,7 +48,8 @@ final class GeneratedCalls implements EntrySource {
     this.operations = operations;
     retentionMillis =
         expire ? MachineLimits.RETENTION_MILLIS_MIN : MachineLimits.RETENTION_MILLIS_DEFAULT;
-    millisAnEntry = Math.max(1, MachineLimits.RETENTION_MILLIS_MIN * operations / Math.max(ids, IDS_MIN));
+    millisAnEntry =
+        Math.max(1, MachineLimits.RETENTION_MILLIS_MIN * operations / Math.max(ids, IDS_MIN));
   }
 
   @Override
