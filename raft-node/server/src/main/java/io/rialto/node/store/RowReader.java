@@ -23,9 +23,10 @@ final class RowReader implements StateReader {
   /** RocksDB steps over a few older versions of a key, and seeks past the rest. */
   private static final long STEPS_PER_KEY_MAX = 12;
 
-  /** Of {@link #visitKeys}: a few milliseconds in all, and some tens for one run of tombstones. */
+  /** {@link #visitKeys} stops at the first row after so many steps. */
   private static final int PART_STEPS_MAX = 8_192;
 
+  /** It gives up within a longer run of tombstones. */
   static final int PART_TOMBSTONE_RUN_MAX = 1 << 17;
 
   private final RocksDB database;
