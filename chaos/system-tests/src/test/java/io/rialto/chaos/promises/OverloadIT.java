@@ -74,7 +74,9 @@ class OverloadIT {
     }
     greedy.forEach(Thread::start);
     try (RialtoClient modest = cluster.client(MODEST_DEADLINE)) {
-      await().atMost(TrialCluster.PATIENCE).until(() -> times(ResultCode.OVERLOADED) > 0);
+      await()
+          .atMost(TrialCluster.PATIENCE)
+          .untilAsserted(() -> assertThat(others).containsKey(ResultCode.OVERLOADED));
 
       for (int i = 0; i < MODEST_COMMANDS; i++) {
         CommandResult result = modest.execute(Orders.add("modest", 1));
@@ -95,10 +97,6 @@ class OverloadIT {
     }
 
     assertThat(cluster.strictCashCents("modest")).isEqualTo(MODEST_COMMANDS);
-  }
-
-  private int times(ResultCode code) {
-    return others.getOrDefault(code, new AtomicInteger()).get();
   }
 
   private void submitWithoutEnd(String name) {

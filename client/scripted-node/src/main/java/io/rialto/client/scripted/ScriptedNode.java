@@ -65,6 +65,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
     /** Applies it, tells nobody. */
     record ApplySilently() implements Action {}
 
+    /** Applies nothing, and sends the reply once there is one. */
+    record AnswerLater(CompletableFuture<Reply> reply) implements Action {}
+
     record Ignore() implements Action {}
 
     record BreakStream() implements Action {}
@@ -276,6 +279,8 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
             reply(command, log.apply(command));
           } else if (action instanceof Action.Answer answer) {
             reply(command, answer.reply());
+          } else if (action instanceof Action.AnswerLater later) {
+            var unused = later.reply().thenAccept(reply -> reply(command, reply));
           } else if (action instanceof Action.ApplySilently) {
             log.apply(command);
           } else if (action instanceof Action.BreakStream) {

@@ -132,6 +132,8 @@ final class CommandDesk implements LeaderLink.Listener {
       PendingCommand command = sessions.find(each);
       if (command != null) {
         answered(stream, command, each.getReply());
+      } else {
+        predecessors.repliedLate(stream, each);
       }
     }
     pump();
@@ -439,6 +441,9 @@ final class CommandDesk implements LeaderLink.Listener {
   }
 
   private Reply notDoneReply(PendingCommand command, String reason) {
+    if (command.lastRefusal != null && command.lastRefusal.getCode() == ResultCode.OVERLOADED) {
+      return command.lastRefusal;
+    }
     if (command.sequence != 0 && command.line.unsettledBefore(command.sequence).isPresent()) {
       String why = "; it was not applied, because an earlier command of the user is unresolved";
       return reply(ResultCode.UNAVAILABLE, reason + why + latestTrouble());

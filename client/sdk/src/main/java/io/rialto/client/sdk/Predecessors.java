@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SessionReply;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -54,6 +55,27 @@ final class Predecessors {
   void watch(UserLine line) {
     if (line.awaited().isPresent() && !inFlight.contains(line)) {
       watched.add(line);
+    }
+  }
+
+  /**
+   * A reply has come after its command's deadline. It usually saves a resolve: an overload leaves
+   * each user hundreds of them, and each would wait in the leader's queue.
+   */
+  void repliedLate(CommandStream stream, SessionReply late) {
+    UserLine line =
+        sessions
+            .find(late.getSession())
+            .flatMap(session -> session.lineOf(late.getSequence()))
+            .orElse(null);
+    if (line == null) {
+      return;
+    }
+    watch(line);
+    switch (CommandResult.Kind.of(late.getReply().getCodeValue())) {
+      case DONE -> line.settled(late.getSequence());
+      case REJECTED, RETRY -> line.refused(late.getSequence(), stream);
+      case UNKNOWN -> {}
     }
   }
 

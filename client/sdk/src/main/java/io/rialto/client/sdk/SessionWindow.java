@@ -99,7 +99,7 @@ final class SessionWindow {
     unanswered.remove(command.sequence);
     unknown.put(command.sequence, line);
     if (!ended && resolution(command.sequence) == null) {
-      line.endedUnknown(command.sequence);
+      line.endedUnknown(command);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.rialto.client.sdk;
 
 import java.util.OptionalLong;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * One user's unfinished commands of the session in their order, and what a next one must wait for.
@@ -13,8 +13,11 @@ final class UserLine {
   private PendingCommand first;
   private PendingCommand last;
 
-  /** The sequences that ended as unknown and may yet apply. */
-  private final TreeSet<Long> unsettled = new TreeSet<>();
+  /**
+   * The sequences that ended as unknown and may yet apply. Each has the stream of its last attempt,
+   * or null if an earlier attempt may apply too.
+   */
+  private final TreeMap<Long, CommandStream> unsettled = new TreeMap<>();
 
   /** Null if no command is unfinished. */
   PendingCommand first() {
@@ -54,9 +57,9 @@ final class UserLine {
 
   /** The first sequence that ended as unknown and may yet apply, if it is before this one. */
   OptionalLong unsettledBefore(long sequence) {
-    return unsettled.isEmpty() || unsettled.first() >= sequence
+    return unsettled.isEmpty() || unsettled.firstKey() >= sequence
         ? OptionalLong.empty()
-        : OptionalLong.of(unsettled.first());
+        : OptionalLong.of(unsettled.firstKey());
   }
 
   /** The sequence to settle next, if the first unfinished command waits for one. */
@@ -64,8 +67,13 @@ final class UserLine {
     return first == null ? OptionalLong.empty() : unsettledBefore(first.sequence);
   }
 
-  void endedUnknown(long sequence) {
-    unsettled.add(sequence);
+  void endedUnknown(PendingCommand command) {
+    unsettled.put(command.sequence, command.uncertain ? null : command.stream);
+  }
+
+  /** The attempt on this stream was not applied. That settles a sequence that has no other. */
+  void refused(long sequence, CommandStream stream) {
+    unsettled.remove(sequence, stream);
   }
 
   /** The sequence has a stored result, or lies below the window. */

@@ -11,8 +11,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("P6")
 class CommandDeskTest {
@@ -86,6 +89,66 @@ class CommandDeskTest {
           .map(call -> call.getNow(null).kind())
           .containsOnly(CommandResult.Kind.UNKNOWN);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK, 1, 0",
+    "OK, 2, 0",
+    "OVERLOADED, 1, 0",
+    "OVERLOADED, 2, 1",
+    "UNKNOWN_OUTCOME, 1, 1"
+  })
+  void aLateReplySavesTheResolveUnlessAnAttemptMayStillApply(
+      ResultCode code, int attempts, int resolves) throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      CompletableFuture<Reply> late = new CompletableFuture<>();
+      node.script =
+          command ->
+              node.received().size() < attempts
+                  ? ScriptedNode.BREAK
+                  : new ScriptedNode.Action.AnswerLater(late);
+      VirtualClients virtual = new VirtualClients(node);
+      RialtoClient client = impatientClient(virtual, node);
+      var first = client.submit(add("alice", 1));
+      virtual.advance(Duration.ofMillis(1_100));
+      assertThat(first.getNow(null).kind()).isEqualTo(CommandResult.Kind.UNKNOWN);
+      node.script = command -> ScriptedNode.APPLY;
+
+      late.complete(Reply.newBuilder().setCode(code).build());
+      var second = client.submit(add("alice", 2));
+      virtual.advance(Duration.ofMillis(900));
+
+      assertThat(second.getNow(null).kind()).isEqualTo(CommandResult.Kind.DONE);
+      assertThat(node.resolves).hasSize(resolves);
+    }
+  }
+
+  @Test
+  void aCommandThatWasTurnedAwayEndsAsOverloadedBehindAnUnknownOne() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.script =
+          command ->
+              command.getSequence() == 1
+                  ? ScriptedNode.IGNORE
+                  : ScriptedNode.answer(ResultCode.OVERLOADED);
+      VirtualClients virtual = new VirtualClients(node);
+      RialtoClient client = impatientClient(virtual, node);
+      var first = client.submit(add("alice", 1));
+      var second = client.submit(add("alice", 2));
+
+      virtual.advance(Duration.ofSeconds(2));
+
+      assertThat(List.of(first, second))
+          .map(call -> call.getNow(null).reply().getCode())
+          .containsExactly(ResultCode.UNKNOWN_OUTCOME, ResultCode.OVERLOADED);
+    }
+  }
+
+  private static RialtoClient impatientClient(VirtualClients virtual, ScriptedNode node) {
+    virtual.hold();
+    return virtual.connect(
+        ClientOptions.of(List.of(node.endpoint())).withDeadline(Duration.ofSeconds(1)));
   }
 
   @Test
