@@ -41,6 +41,8 @@ final class Damage {
 
   static void snapshot(TrialCluster cluster, String node) {
     cluster.deposit(node);
+    // A follower passes the leader's reply on before it has applied the deposit itself.
+    cluster.assertNothingLost(node);
     soon().untilAsserted(cluster.node(node)::takeSnapshot);
   }
 
