@@ -79,7 +79,11 @@ public enum Feature {
   CLOSINGS(8),
 
   /** An entry stops running custom commands once they have cost it too much memory or work. */
-  BOUNDED_ENTRIES(9);
+  BOUNDED_ENTRIES(9),
+  /** No price from after a closing replaces one from before it. */
+  PRICES_UP_TO_THE_CLOSE(9),
+  /** The final closing stores the accounts' holdings, and an administrator can correct it. */
+  RANKING_CORRECTIONS(9);
 
   private final int firstFormat;
 

@@ -67,7 +67,9 @@ class FeatureTest {
 
   @Test
   void format9HasItsFeatures() {
-    assertThat(addedBy(9)).containsExactlyInAnyOrder(Feature.BOUNDED_ENTRIES);
+    assertThat(addedBy(9))
+        .containsExactlyInAnyOrder(
+            Feature.BOUNDED_ENTRIES, Feature.PRICES_UP_TO_THE_CLOSE, Feature.RANKING_CORRECTIONS);
   }
 
   @Test

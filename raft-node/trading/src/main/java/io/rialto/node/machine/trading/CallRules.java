@@ -34,6 +34,7 @@ public final class CallRules {
           new GetRanking(),
           new GetClosing(),
           new SetClosingPrice(),
+          new CorrectRanking(),
           new ListValues(),
           new ListHoldings());
 

@@ -46,7 +46,10 @@ final class ClosingHeaders {
   private long rowCount() {
     return kept.values().stream()
         .mapToLong(
-            closing -> closing.getAccounts() + closing.getUnrankedAccounts() + closing.getSymbols())
+            closing ->
+                (closing.getAccounts() + closing.getUnrankedAccounts())
+                        * (closing.getHoldingsStored() ? 2 : 1)
+                    + closing.getSymbols())
         .sum();
   }
 

@@ -5,33 +5,37 @@ import io.rialto.node.machine.rows.Table;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
-import io.rialto.proto.calls.Halt;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Chooses the prices of a running closing (docs/concepts/closings.md, "Which price counts"). It
- * sees only scheduled quotes, whose times no trader picks.
+ * Keeps the stocks of a running closing, and puts what happens to them before its {@link
+ * PriceChoice}. Prices come only from scheduled quotes, whose times no trader picks.
  */
 final class ClosingPrices {
-  private static final String SPLIT = "SPLIT";
-
   private final Rows rows;
   private final Settings settings;
   private final Listings listings;
   private final long number;
   private final long timeMillis;
   private final boolean isFinal;
+  private final FetchRound round;
+  private final PriceChoice choice;
 
-  /** Fetches count from here on, and a price that is dated before is stale. */
+  /** Fetches count from here on. */
   private final long fromMillis;
 
   private final Map<String, ClosingStock> stocks = new TreeMap<>();
   private final TreeSet<String> waiting = new TreeSet<>();
+
+  /** Those whose feed has passed the close, so that they need no fetch after the source delay. */
+  private final TreeSet<String> overtaken = new TreeSet<>();
 
   ClosingPrices(Rows rows, Settings settings, Closing closing, long fromMillis) {
     this.rows = rows;
@@ -41,6 +45,11 @@ final class ClosingPrices {
     number = closing.getNumber();
     timeMillis = closing.getTimeMillis();
     isFinal = closing.getFinal();
+    round = new FetchRound(settings, closing.getRoundMillis());
+    choice =
+        round.millis() > 0
+            ? new FinalPriceChoice(listings, settings, timeMillis, round)
+            : new DailyPriceChoice(rows, settings, timeMillis, fromMillis, isFinal);
     new ClosingRows(rows)
         .stocks(
             closing,
@@ -49,6 +58,10 @@ final class ClosingPrices {
               hold(stock);
               return true;
             });
+  }
+
+  FetchRound round() {
+    return round;
   }
 
   long fromMillis() {
@@ -66,6 +79,7 @@ final class ClosingPrices {
 
   void describe(Closing.Builder closing) {
     closing
+        .setRoundMillis(round.millis())
         .setSymbols(stocks.size())
         .setWaitingSymbols(waiting.size())
         .setWaitsUntilMillis(delayEndMillis());
@@ -92,135 +106,105 @@ final class ClosingPrices {
   }
 
   Optional<Listing.Price> priceOf(String symbol) {
-    return find(symbol)
-        .map(ClosingStock::price)
-        .filter(ClosingPrice::hasPriceCents)
-        .map(price -> new Listing.Price(price.getPriceCents(), price.getPriceTimeMillis()));
+    return find(symbol).flatMap(ClosingStock::best);
   }
 
-  /** Somebody holds the symbol. A fill that was due can still buy one that is being settled. */
-  void add(String symbol) {
-    if (find(symbol).isEmpty()
-        && stocks.size() < MachineLimits.CLOSING_STOCKS_MAX
-        && listings
-            .halt(symbol)
-            .filter(halt -> halt.getReason().equals(Halts.DELISTED))
-            .isEmpty()) {
+  /** Somebody holds the symbol at the closing's beginning. */
+  void found(String symbol) {
+    if (add(symbol)) {
+      note(symbol, PriceEvidence::awaitingFirstTurn);
+    }
+  }
+
+  /** An order has filled. */
+  void filled(String symbol, Side side) {
+    if (side == Side.BUY) {
+      add(symbol);
+    }
+    note(symbol, PriceEvidence::filled);
+  }
+
+  /** True if it is new. A fill that was due can still buy a stock that is being settled. */
+  private boolean add(String symbol) {
+    boolean isNew =
+        find(symbol).isEmpty()
+            && stocks.size() < MachineLimits.CLOSING_STOCKS_MAX
+            && listings
+                .halt(symbol)
+                .filter(halt -> halt.getReason().equals(Halts.DELISTED))
+                .isEmpty();
+    if (isNew) {
       store(ClosingStock.unpriced(symbol));
+      note(symbol, evidence -> evidence.knowing(QuoteBoard.newest(rows, symbol), timeMillis));
+    }
+    return isNew;
+  }
+
+  /** Any quote has come, and has filled nothing yet. */
+  void quoted(HeldQuote quote, boolean isLatest) {
+    // With no price to compare it to, an outdated one may be older than a fill.
+    note(
+        quote.symbol(),
+        evidence ->
+            isLatest || evidence.knownMillis() > 0
+                ? evidence.knowing(quote, timeMillis)
+                : evidence);
+  }
+
+  private void note(String symbol, UnaryOperator<PriceEvidence> change) {
+    if (choice instanceof FinalPriceChoice) {
+      find(symbol)
+          .filter(ClosingStock::isWaiting)
+          .ifPresent(stock -> store(stock.with(change.apply(stock.evidence()))));
     }
   }
 
   /** A scheduled quote has come, and has been screened for a move. */
   void see(HeldQuote quote, boolean isLatest) {
-    ClosingStock stock = toFetchAt(quote.symbol(), quote.timeMillis()).orElse(null);
-    if (stock == null) {
-      return;
-    }
     boolean isLate = quote.timeMillis() > delayEndMillis();
-    if (!isLatest) {
-      store(lacking(stock, Detail.STALE_PRICE.name(), isLate));
-    } else if (!listings.counts(quote)) {
-      store(lacking(stock, SPLIT, isLate));
-    } else if (isLate || !quote.isAhead()) {
-      store(seeing(stock, quote, isLate));
-    }
-  }
-
-  private ClosingStock seeing(ClosingStock stock, HeldQuote quote, boolean isLate) {
-    String haltReason =
-        listings
-            .halt(quote.symbol())
-            .map(Halt::getReason)
-            .filter(reason -> !reason.equals(Halts.SPLIT))
-            .orElse("");
-    ClosingStock taken = stock.at(Listing.Price.of(quote)).underHalt(haltReason);
-    if (quote.priceTimeMillis() > timeMillis) {
-      return chosen(isFresh(stock) ? stock : taken);
-    }
-    if (isLate) {
-      return chosen(taken);
-    }
-    boolean isMarketClosed =
-        quote.timeMillis() - quote.priceTimeMillis() > settings.rules().getSourceDelayMillis();
-    return isMarketClosed ? taken.fetching(ClosingStock.Fetch.AFTER_DELAY) : taken;
+    toFetchAt(quote.symbol(), quote.timeMillis())
+        .filter(stock -> isLate || !quote.isAhead() || !isLatest || !listings.counts(quote))
+        .ifPresent(stock -> store(choice.fetched(stock, quote, isLatest, isLate)));
   }
 
   /** The source has given its final answer. */
   void refused(MissingQuote answer, long nowMillis) {
     toFetchAt(answer.symbol(), nowMillis)
         .ifPresent(
-            stock -> store(lacking(stock, answer.reason().name(), nowMillis > delayEndMillis())));
+            stock ->
+                store(choice.lacking(stock, answer.reason().name(), nowMillis > delayEndMillis())));
   }
 
-  private ClosingStock lacking(ClosingStock stock, String problem, boolean isLate) {
-    if (isFresh(stock)) {
-      return isLate ? chosen(stock) : stock;
-    }
-    return isLate && !isFinal
-        ? atLatestPrice(stock.withProblem(problem))
-        : stock.withProblem(problem);
-  }
-
-  private boolean isFresh(ClosingStock stock) {
-    return stock.price().hasPriceCents() && stock.price().getPriceTimeMillis() >= fromMillis;
-  }
-
-  /** No later quote replaces its price. Under a halt, that may be the price of a split share. */
-  private ClosingStock chosen(ClosingStock stock) {
-    if (stock.haltReason().isEmpty()) {
-      return stock.endedAs(ClosingStock.FETCHED);
-    }
-    return isFinal ? stock.fetching(ClosingStock.Fetch.NO_MORE) : atLatestPrice(stock);
-  }
-
-  private ClosingStock atLatestPrice(ClosingStock stock) {
-    ClosingStock ended =
-        ClosingStock.unpriced(stock.spelling())
-            .withProblem(stock.price().getProblem())
-            .endedAs(ClosingStock.LATEST);
-    return listings.valuationPrice(stock.symbol()).map(ended::at).orElse(ended);
-  }
-
-  /** Whether a daily closing has waited long enough for some stock. */
+  /** Whether it has waited long enough for some stock. */
   boolean isOverdue(long nowMillis) {
-    return !isFinal
-        && !waiting.isEmpty()
-        && nowMillis > delayEndMillis() + MachineLimits.CLOSING_LATE_MILLIS_MAX;
+    return isFinal
+        ? !overtaken.isEmpty() && nowMillis > delayEndMillis()
+        : !waiting.isEmpty()
+            && nowMillis > delayEndMillis() + MachineLimits.CLOSING_LATE_MILLIS_MAX;
   }
 
   void stopWaitingForOne() {
-    ClosingStock stock = stocks.get(waiting.first());
-    store(isFresh(stock) ? chosen(stock) : atLatestPrice(stock));
+    store(choice.concluded(stocks.get((isFinal ? overtaken : waiting).first())));
   }
 
   /** An administrator has accepted the prices that came under the halt. */
   void resumed(String symbol) {
     find(symbol)
         .filter(stock -> stock.isWaiting() && !stock.haltReason().isEmpty())
-        .map(stock -> stock.underHalt(""))
-        .ifPresent(
-            stock -> store(stock.fetch() == ClosingStock.Fetch.NO_MORE ? chosen(stock) : stock));
+        .ifPresent(stock -> store(choice.resumed(stock.underHalt(""))));
   }
 
-  /**
-   * A split or settlement begins. As for a split's fractions, only a price that has moved is known
-   * to be that of a new share.
-   */
-  void actionBegins(Action action, long nowMillis) {
+  /** A settlement begins, or a split after which a share should cost {@code expectedCents}. */
+  void actionBegins(Action action, long expectedCents, long nowMillis) {
     ClosingStock stock = find(action.getSymbol()).orElse(null);
     if (stock == null) {
       return;
     }
     if (action.getType().equals(Actions.SETTLEMENT)) {
-      stocks.remove(stock.symbol());
-      waiting.remove(stock.symbol());
+      forget(stock.symbol());
       rows.delete(Table.CLOSINGS, ClosingRows.priceKey(number, stock.symbol()));
-    } else if (stock.isWaiting()
-        && stock.haltReason().equals(Halts.MOVE)
-        && nowMillis > timeMillis) {
-      store(chosen(stock.underHalt("")));
     } else {
-      store(ClosingStock.unpriced(stock.spelling()).withProblem(SPLIT));
+      store(choice.split(stock, SplitRatio.of(action), expectedCents, nowMillis));
     }
   }
 
@@ -233,7 +217,7 @@ final class ClosingPrices {
     return isFinalAndPast(nowMillis)
         && find(symbol)
             .filter(stock -> stock.price().hasPriceCents())
-            .filter(stock -> !stock.isWaiting() || stock.price().getProblem().isEmpty())
+            .filter(stock -> !stock.isWaiting() || choice.isSound(stock))
             .isPresent();
   }
 
@@ -243,11 +227,14 @@ final class ClosingPrices {
         find(symbol)
             .filter(stock -> !stock.price().getStatus().equals(ClosingStock.FETCHED))
             .filter(stock -> !stock.price().getProblem().isEmpty() || nowMillis > delayEndMillis())
-            .map(
-                stock ->
-                    stock.at(new Listing.Price(cents, timeMillis)).endedAs(ClosingStock.DECIDED));
+            .map(stock -> stock.decidedAt(new Listing.Price(cents, timeMillis)));
     decided.ifPresent(this::store);
     return decided.map(ClosingStock::price);
+  }
+
+  /** By symbol. */
+  Stream<ClosingStock> waiting() {
+    return waiting.stream().map(stocks::get);
   }
 
   private Optional<ClosingStock> toFetchAt(String symbol, long millis) {
@@ -258,17 +245,25 @@ final class ClosingPrices {
     return Optional.ofNullable(stocks.get(SymbolSpelling.canonical(symbol)));
   }
 
-  private void store(ClosingStock stock) {
+  void store(ClosingStock stock) {
     hold(stock);
     rows.put(Table.CLOSINGS, ClosingRows.priceKey(number, stock.symbol()), stock.encode());
   }
 
   private void hold(ClosingStock stock) {
+    forget(stock.symbol());
     stocks.put(stock.symbol(), stock);
     if (stock.isWaiting()) {
       waiting.add(stock.symbol());
-    } else {
-      waiting.remove(stock.symbol());
     }
+    if (stock.evidence().isOvertaken() && stock.fetch() != ClosingStock.Fetch.NO_MORE) {
+      overtaken.add(stock.symbol());
+    }
+  }
+
+  private void forget(String stock) {
+    stocks.remove(stock);
+    waiting.remove(stock);
+    overtaken.remove(stock);
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
@@ -59,11 +60,14 @@ final class ClosingRun {
     ClosingRun run = new ClosingRun(parts, closing, row.number());
     run.phase = Phase.valueOf(row.text());
     run.lastUser = row.text();
+    run.prices.round().restore(row);
     return run;
   }
 
   RowEncoder encodeInto(RowEncoder row) {
-    return row.number(prices.fromMillis()).text(phase.name()).text(lastUser);
+    return prices
+        .round()
+        .encodeInto(row.number(prices.fromMillis()).text(phase.name()).text(lastUser));
   }
 
   Closing header() {
@@ -74,6 +78,10 @@ final class ClosingRun {
   /** Empty once the prices are fixed. */
   Optional<ClosingPrices> pricing() {
     return closing.getStatus().equals(ClosingRows.PRICING) ? Optional.of(prices) : Optional.empty();
+  }
+
+  boolean hasFoundStocks() {
+    return phase != Phase.FINDING_STOCKS;
   }
 
   boolean isDone() {
@@ -131,7 +139,7 @@ final class ClosingRun {
 
   private boolean findStocks(String user) {
     Account account = parts.accounts().get(user);
-    account.forEachHolding((symbol, holding) -> prices.add(symbol));
+    account.forEachHolding((symbol, holding) -> prices.found(symbol));
     stepsLeft -= (int) (account.rowCount() / Actions.ROWS_PER_STEP);
     return true;
   }
@@ -159,6 +167,7 @@ final class ClosingRun {
       prices.describe(closing);
       closing
           .setStatus(ClosingRows.VALUING)
+          .setHoldingsStored(closing.getFinal() && rows.has(Feature.RANKING_CORRECTIONS))
           .setLogIndex(moment.index())
           .setValuedMillis(moment.logTimeMillis())
           .setPriceSource(parts.quotes().newestSource());
@@ -177,10 +186,16 @@ final class ClosingRun {
     if (phase == Phase.VALUING || prices.isFinalAndPast(nowMillis)) {
       leaveOut(user);
     }
+    if (closing.getHoldingsStored()) {
+      rows.put(Table.CLOSINGS, ClosingRows.accountKey(closing.getNumber(), user), new byte[0]);
+    }
   }
 
   /** An account without a row has not been used since the closing's log index. */
   private boolean value(String user) {
+    if (closing.getHoldingsStored()) {
+      storeAccount(user);
+    }
     byte[] key = ClosingRows.valueKey(closing.getNumber(), user);
     if (rows.get(Table.CLOSINGS, key) != null) {
       return true;
@@ -189,12 +204,24 @@ final class ClosingRun {
       leaveOut(user);
       return true;
     }
-    Portfolio portfolio =
-        Valuation.at(rows, prices::priceOf).of(user, Integer.MAX_VALUE).orElseThrow();
+    Portfolio portfolio = read(user);
     rows.put(Table.CLOSINGS, key, portfolio.toBuilder().clearPositions().build().toByteArray());
     closing.setAccounts(closing.getAccounts() + 1);
-    stepsLeft -= portfolio.getPositionsCount() / Actions.ROWS_PER_STEP;
     return true;
+  }
+
+  private void storeAccount(String user) {
+    byte[] key = ClosingRows.accountKey(closing.getNumber(), user);
+    if (rows.get(Table.CLOSINGS, key) == null) {
+      rows.put(Table.CLOSINGS, key, Valuation.inputsOf(read(user)).toByteArray());
+    }
+  }
+
+  private Portfolio read(String user) {
+    Portfolio portfolio =
+        Valuation.at(rows, prices::priceOf).of(user, Integer.MAX_VALUE).orElseThrow();
+    stepsLeft -= portfolio.getPositionsCount() / Actions.ROWS_PER_STEP;
+    return portfolio;
   }
 
   private void leaveOut(String user) {

@@ -5,7 +5,9 @@ import io.rialto.machine.Messages;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.shape.SymbolSpelling;
+import java.util.Optional;
 
 /**
  * What a closing knows of one held stock.
@@ -13,11 +15,15 @@ import io.rialto.proto.shape.SymbolSpelling;
  * @param spelling of a holding, for the source in case the stock's quote has been evicted
  * @param haltReason of the halt under which its price came; empty for none
  */
-record ClosingStock(ClosingPrice price, String spelling, Fetch fetch, String haltReason) {
+record ClosingStock(
+    ClosingPrice price, String spelling, Fetch fetch, String haltReason, PriceEvidence evidence) {
   static final String WAITING = "waiting";
   static final String FETCHED = "fetched";
   static final String DECIDED = "decided";
   static final String LATEST = "latest";
+
+  /** The problem of a stock that has had no price since its split. */
+  static final String SPLIT = "SPLIT";
 
   /** When the leader is to fetch it. The names are stored. */
   enum Fetch {
@@ -34,11 +40,18 @@ record ClosingStock(ClosingPrice price, String spelling, Fetch fetch, String hal
             .build(),
         spelling,
         Fetch.ON_SCHEDULE,
-        "");
+        "",
+        PriceEvidence.NONE);
   }
 
   String symbol() {
     return price.getSymbol();
+  }
+
+  Optional<Listing.Price> best() {
+    return price.hasPriceCents()
+        ? Optional.of(new Listing.Price(price.getPriceCents(), price.getPriceTimeMillis()))
+        : Optional.empty();
   }
 
   boolean isWaiting() {
@@ -47,36 +60,63 @@ record ClosingStock(ClosingPrice price, String spelling, Fetch fetch, String hal
 
   ClosingStock at(Listing.Price best) {
     return with(
-        price.toBuilder().setPriceCents(best.cents()).setPriceTimeMillis(best.timeMillis()));
+        price.toBuilder()
+            .clearDoubt()
+            .setPriceCents(best.cents())
+            .setPriceTimeMillis(best.timeMillis()));
   }
 
   ClosingStock withProblem(String problem) {
     return with(price.toBuilder().setProblem(problem));
   }
 
+  ClosingStock withDoubt(String doubt) {
+    return with(price.toBuilder().setDoubt(doubt));
+  }
+
+  ClosingStock decidedAt(Listing.Price decided) {
+    return at(decided).endedAs(DECIDED);
+  }
+
+  /** Its price has just come. A split that is running says nothing against it. */
+  ClosingStock underHaltIn(Listings listings) {
+    return underHalt(
+        listings
+            .halt(symbol())
+            .map(Halt::getReason)
+            .filter(reason -> !reason.equals(Halts.SPLIT))
+            .orElse(""));
+  }
+
   ClosingStock underHalt(String reason) {
-    return new ClosingStock(price, spelling, fetch, reason)
+    return new ClosingStock(price, spelling, fetch, reason, evidence)
         .withProblem(reason.isEmpty() ? "" : Restrictions.SYMBOL_HALTED);
   }
 
   ClosingStock fetching(Fetch when) {
-    return new ClosingStock(price, spelling, when, haltReason);
+    return new ClosingStock(price, spelling, when, haltReason, evidence);
   }
 
   ClosingStock endedAs(String status) {
     return with(price.toBuilder().setStatus(status)).fetching(Fetch.NO_MORE);
   }
 
+  ClosingStock with(PriceEvidence next) {
+    return new ClosingStock(price, spelling, fetch, haltReason, next);
+  }
+
   private ClosingStock with(ClosingPrice.Builder next) {
-    return new ClosingStock(next.build(), spelling, fetch, haltReason);
+    return new ClosingStock(next.build(), spelling, fetch, haltReason, evidence);
   }
 
   byte[] encode() {
-    return new RowEncoder()
-        .block(price.toByteArray())
-        .text(spelling)
-        .text(fetch.name())
-        .text(haltReason)
+    return evidence
+        .encodeInto(
+            new RowEncoder()
+                .block(price.toByteArray())
+                .text(spelling)
+                .text(fetch.name())
+                .text(haltReason))
         .toBytes();
   }
 
@@ -86,6 +126,7 @@ record ClosingStock(ClosingPrice price, String spelling, Fetch fetch, String hal
         Messages.parse(ClosingPrice.parser(), ByteString.copyFrom(row.block())),
         row.text(),
         Fetch.valueOf(row.text()),
-        row.text());
+        row.text(),
+        PriceEvidence.decode(row));
   }
 }

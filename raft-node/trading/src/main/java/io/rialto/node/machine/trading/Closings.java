@@ -1,12 +1,15 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -72,15 +75,33 @@ final class Closings implements Accounts.Observer {
     return headers.delete(left);
   }
 
-  /** The prices that a closing is choosing, with the stocks that this entry has bought so far. */
+  /** The prices that a closing is choosing, with this entry's fills so far. */
   Optional<ClosingPrices> pricing(Trail trail) {
     Optional<ClosingPrices> prices = pricing();
-    prices.ifPresent(open -> trail.takeBought(open::add));
+    prices.ifPresent(open -> trail.takeFills(open::filled));
     return prices;
   }
 
   private Optional<ClosingPrices> pricing() {
     return run == null ? Optional.empty() : run.pricing();
+  }
+
+  /** Carries out a well-formed request. */
+  Answer correct(CorrectRankingRequest request, Trail trail) {
+    Closing closing = headers.newest();
+    if (!parts.settings().hours().isClosedAt(nowMillis) || !closing.getFinal()) {
+      return CallReply.rejected("NO_SUCH_CLOSING", "the contest has not closed");
+    }
+    Correction correction = new Correction(parts, closing, request);
+    if (run == null) {
+      return correction.ofStored(nowMillis, headers::put);
+    }
+    return pricing(trail)
+        .filter(
+            prices ->
+                run.hasFoundStocks() && request.getLeaveOutCount() + request.getPutBackCount() == 0)
+        .map(prices -> correction.ofRunning(prices).orElseGet(() -> CallReply.done(run.header())))
+        .orElseGet(GetRanking::notFinalYet);
   }
 
   List<PriceReader.ClosingFetch> fetches() {
@@ -107,7 +128,7 @@ final class Closings implements Accounts.Observer {
    * @param isSettled whether no fill or action is unfinished
    */
   void endEntry(Trail trail, boolean isSettled) {
-    pricing().ifPresent(prices -> trail.takeBought(prices::add));
+    pricing().ifPresent(prices -> trail.takeFills(prices::filled));
     followRules();
     if (run != null) {
       if (isSettled) {
@@ -165,6 +186,10 @@ final class Closings implements Accounts.Observer {
             .setNumber(++lastNumber)
             .setTimeMillis(timeMillis)
             .setFinal(isFinal)
+            .setRoundMillis(
+                isFinal && parts.rows().has(Feature.PRICES_UP_TO_THE_CLOSE)
+                    ? FetchRound.turnMillis(parts.settings())
+                    : 0)
             .setStatus(ClosingRows.PRICING)
             .build();
     headers.put(closing);

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.GetClosingRequest;
 import java.util.Optional;
 
@@ -50,6 +51,7 @@ final class GetClosing implements CallRule.OfQuery<GetClosingRequest> {
             .setClosing(closing)
             .setTimeMillis(AppliedMark.read(rows.state()).logTimeMillis());
     int size = FieldChecks.pageSize(request.getLimit());
+    PreviousPrices previous = new PreviousPrices(rows, closing);
     rows.stocks(
         closing,
         request.getAfter(),
@@ -61,7 +63,17 @@ final class GetClosing implements CallRule.OfQuery<GetClosingRequest> {
             page.setNext(page.getPrices(size - 1).getSymbol());
             return false;
           }
-          page.addPrices(stock.price());
+          ClosingPrice.Builder price = stock.price().toBuilder();
+          if (closing.getRoundMillis() > 0 && stock.isWaiting()) {
+            previous
+                .of(stock)
+                .ifPresent(
+                    offer ->
+                        price
+                            .setPreviousPriceCents(offer.cents())
+                            .setPreviousPriceTimeMillis(offer.timeMillis()));
+          }
+          page.addPrices(price);
           return true;
         });
     return CallReply.done(page.build());

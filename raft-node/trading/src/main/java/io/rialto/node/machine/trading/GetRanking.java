@@ -58,7 +58,7 @@ final class GetRanking implements CallRule.OfQuery<GetRankingRequest> {
     if (request.getAfter().isEmpty()) {
       context.wantPrices("", ranking.symbols());
     }
-    return page(ranking, request);
+    return page(ranking, request, context);
   }
 
   private static Answer stored(GetRankingRequest request, QueryContext context) {
@@ -73,9 +73,9 @@ final class GetRanking implements CallRule.OfQuery<GetRankingRequest> {
     }
     Ranking ranking = context.ranking(closing);
     // A large one is read from a later view, in which the oldest closing may be half deleted.
-    boolean isWhole = ranking.size() == Math.min(closing.getAccounts(), MachineLimits.RANKED_MAX);
+    boolean isWhole = ranking.isWhole();
     return isWhole && (request.getAfter().isEmpty() || ranking.id().equals(idIn(request)))
-        ? page(ranking, request)
+        ? page(ranking, request, context)
         : expired();
   }
 
@@ -84,7 +84,11 @@ final class GetRanking implements CallRule.OfQuery<GetRankingRequest> {
         ? CallReply.rejected(
             "NO_CLOSE",
             "the contest has no close; an administrator sets one with `rialto rules set --closes TIME`, or `--closes now`")
-        : CallReply.rejected("NOT_FINAL_YET", "the final ranking is not stored yet");
+        : notFinalYet();
+  }
+
+  static Answer notFinalYet() {
+    return CallReply.rejected("NOT_FINAL_YET", "the final ranking is not stored yet");
   }
 
   private static Answer expired() {
@@ -97,10 +101,11 @@ final class GetRanking implements CallRule.OfQuery<GetRankingRequest> {
     return after.substring(0, Math.max(0, after.lastIndexOf('-')));
   }
 
-  private static Answer page(Ranking ranking, GetRankingRequest request) {
+  private static Answer page(Ranking ranking, GetRankingRequest request, QueryContext context) {
     return CallReply.done(
         ranking.page(
             LogPosition.ofId(request.getAfter()).map(LogPosition::place).orElse(0),
-            FieldChecks.pageSize(request.getLimit())));
+            FieldChecks.pageSize(request.getLimit()),
+            context.mayRead("")));
   }
 }

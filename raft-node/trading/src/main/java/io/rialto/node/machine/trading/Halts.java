@@ -163,7 +163,7 @@ final class Halts {
     call.parts()
         .closings()
         .pricing(call.trail())
-        .ifPresent(prices -> prices.actionBegins(action, call.timeMillis()));
+        .ifPresent(prices -> prices.actionBegins(action, expectedCents, call.timeMillis()));
     keep(
         symbol,
         listing(symbol)

@@ -35,6 +35,11 @@ final class ListValues implements CallRule.OfQuery<ListValuesRequest> {
                       .setTimeMillis(closing.getTimeMillis())
                       .setFinal(closing.getFinal())
                       .setPortfolio(value));
+      if (closing.getFinal() && closing.getHoldingsStored()) {
+        rows.account(closing, request.getUser())
+            .map(account -> rows.valuation(closing).again(account, MachineLimits.POSITIONS_MAX))
+            .ifPresent(history::setFinalPortfolio);
+      }
     }
     return CallReply.done(history.build());
   }

@@ -88,6 +88,15 @@ public record MachineLimits(
   /** The stocks that one closing prices. */
   public static final int CLOSING_STOCKS_MAX = 100_000;
 
+  /** The prices in one correction of a ranking, and the users in each of its lists. */
+  public static final int CORRECTION_ITEMS_MAX = 100;
+
+  /** The stocks that one correction decides by accepting a set of prices. */
+  public static final int ACCEPTED_PRICES_MAX = 10_000;
+
+  /** The accounts and holdings with which a ranking of storage format 8 can be valued again. */
+  public static final int VERIFIED_ROWS_MAX = 50_000;
+
   public static final int CLOSINGS_KEPT = 400;
 
   /** Of all closings that are kept, unless the newest two have more. */

@@ -7,6 +7,8 @@ import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.ClosingPrice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +16,8 @@ import java.util.TreeSet;
 
 /**
  * Each symbol's past prices, for charts; no rule reads them. A quote overwrites the row of its
- * minute modulo 256, which bounds the rows of a symbol without a counter.
+ * minute modulo 256, which bounds the rows of a symbol without a counter. Those last for hours, so
+ * the closings supply the earlier days.
  */
 public final class PriceHistory {
   private static final long MINUTE_MILLIS = 60_000;
@@ -55,12 +58,25 @@ public final class PriceHistory {
             return quotes.add(new WatchedQuote(symbol, row.number(), row.number(), row.number()));
           });
     }
+    addClosings(new ClosingRows(reader), symbol, quotes);
     // A rewind of log time leaves later prices behind until their rows are overwritten.
     long nowMillis = AppliedMark.read(reader).logTimeMillis();
     Listings listings = new Listings(reader);
     quotes.removeIf(quote -> quote.timeMillis() > nowMillis || !listings.counts(quote));
     quotes.sort(Comparator.comparingLong(WatchedQuote::timeMillis));
     return quotes;
+  }
+
+  private static void addClosings(ClosingRows rows, String symbol, List<WatchedQuote> quotes) {
+    TreeSet<Long> times = new TreeSet<>();
+    quotes.forEach(quote -> times.addAll(List.of(quote.timeMillis(), quote.sourceTimeMillis())));
+    for (Closing closing : rows.stored()) {
+      ClosingPrice price = rows.price(closing, symbol).orElse(ClosingPrice.getDefaultInstance());
+      long millis = price.getPriceTimeMillis();
+      if (price.getStatus().equals(ClosingStock.FETCHED) && times.add(millis)) {
+        quotes.add(new WatchedQuote(symbol, price.getPriceCents(), millis, millis));
+      }
+    }
   }
 
   private static void scan(StateReader reader, String symbol, StateReader.RowVisitor visitor) {

@@ -24,7 +24,7 @@ final class PriceWarnings {
   private PriceWarnings() {}
 
   /** Of the latest prices. */
-  static List<PriceWarning> of(StateReader state, List<String> symbols) {
+  static List<PriceWarning> of(StateReader state, List<String> symbols, PriceTimes others) {
     Listings listings = new Listings(state);
     long nowMillis = AppliedMark.read(state).logTimeMillis();
     Map<String, PriceWarning> byStock = new TreeMap<>();
@@ -36,6 +36,8 @@ final class PriceWarnings {
               .setReason(price.isEmpty() ? UNPRICED : reason(listings, symbol, nowMillis));
       price.ifPresent(
           known -> warning.setPriceCents(known.cents()).setPriceTimeMillis(known.timeMillis()));
+      warning.setMarketClosed(
+          warning.getReason().equals(STALE) && isOfClosedMarket(state, symbol, others, nowMillis));
       if (!warning.getReason().isEmpty()) {
         byStock.putIfAbsent(warning.getSymbol(), warning.build());
       }
@@ -43,8 +45,35 @@ final class PriceWarnings {
     return staleLast(byStock.values());
   }
 
+  private static boolean isOfClosedMarket(
+      StateReader state, String symbol, PriceTimes others, long nowMillis) {
+    HeldQuote quote = QuoteBoard.newest(state, symbol);
+    return quote != null
+        && quote.timeMillis() - quote.priceTimeMillis() > Settings.in(state).getSourceDelayMillis()
+        && nowMillis - quote.priceTimeMillis() <= MachineLimits.CLOSING_PRICE_AGE_MILLIS_MAX
+        && !others.areHoursAfter(quote.priceTimeMillis());
+  }
+
+  /** A decided price stays out, since its time is the close's, even on a Sunday. */
+  static PriceTimes fetchedTimes(ClosingRows rows, Closing closing) {
+    List<Listing.Price> prices = new ArrayList<>();
+    rows.stocks(
+        closing,
+        "",
+        stock -> {
+          stock
+              .best()
+              .filter(price -> stock.price().getStatus().equals(ClosingStock.FETCHED))
+              .filter(
+                  price -> price.timeMillis() <= closing.getTimeMillis() + closing.getRoundMillis())
+              .ifPresent(prices::add);
+          return true;
+        });
+    return PriceTimes.of(prices);
+  }
+
   /** Of a stored closing's. */
-  static List<PriceWarning> of(ClosingRows rows, Closing closing) {
+  static List<PriceWarning> of(ClosingRows rows, Closing closing, PriceTimes others) {
     List<PriceWarning> warnings = new ArrayList<>();
     rows.stocks(
         closing,
@@ -57,7 +86,7 @@ final class PriceWarnings {
             warning
                 .setPriceCents(price.getPriceCents())
                 .setPriceTimeMillis(price.getPriceTimeMillis())
-                .setReason(reason(price, closing));
+                .setReason(reason(price, closing, others));
           }
           return warning.getReason().isEmpty() || warnings.add(warning.build());
         });
@@ -83,7 +112,7 @@ final class PriceWarnings {
     return isStale ? STALE : "";
   }
 
-  private static String reason(ClosingPrice price, Closing closing) {
+  private static String reason(ClosingPrice price, Closing closing, PriceTimes others) {
     if (price.getStatus().equals(ClosingStock.DECIDED)) {
       return ClosingStock.DECIDED;
     }
@@ -99,7 +128,7 @@ final class PriceWarnings {
                 > MachineLimits.CLOSING_PRICE_AGE_MILLIS_MAX
             || price.getPriceTimeMillis() - closing.getWaitsUntilMillis()
                 > MachineLimits.CLOSING_LATE_MILLIS_MAX;
-    return isFar ? STALE : "";
+    return isFar || others.areHoursAfter(price.getPriceTimeMillis()) ? STALE : price.getDoubt();
   }
 
   private static List<PriceWarning> staleLast(Collection<PriceWarning> warnings) {

@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Takes an entry's quotes in, one by one, each with the firings that it causes. */
 final class QuoteIntake {
@@ -57,7 +58,11 @@ final class QuoteIntake {
 
   private void take(Quote quote, HeldQuote held, Entry entry, Trail trail) {
     HeldQuote previous = board.newest(quote.symbol());
+    // Before the board changes, so that earlier fills are not taken for this quote's.
+    Optional<ClosingPrices> closing =
+        rows.has(Feature.PRICES_UP_TO_THE_CLOSE) ? closings.pricing(trail) : Optional.empty();
     boolean isLatest = board.offer(held, quote);
+    closing.ifPresent(prices -> prices.quoted(held, isLatest));
     List<String> spellings =
         rows.has(Feature.STOCK_PRICES) ? book.spellingsOf(quote.symbol()) : List.of(quote.symbol());
     if (isLatest || spellings.stream().anyMatch(book::hasNextPriceOrders)) {

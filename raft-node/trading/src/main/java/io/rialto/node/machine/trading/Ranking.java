@@ -6,13 +6,10 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Closing;
-import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.PriceWarning;
-import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +23,7 @@ public final class Ranking {
   private final Standings standings;
   private final List<String> symbols;
   private final List<PriceWarning> warnings;
+  private final List<String> leftOut;
   private final long incarnation;
 
   /** What all pages have in common. */
@@ -35,7 +33,9 @@ public final class Ranking {
   public Ranking(StateReader state) {
     AppliedMark applied = AppliedMark.read(state);
     incarnation = ClusterLife.idIn(state);
-    Previous previous = Previous.before(new ClosingRows(state), Long.MAX_VALUE);
+    Listings listings = new Listings(state);
+    Comparison previous = Comparison.before(new ClosingRows(state), Long.MAX_VALUE);
+    Comparison baseline = previous.baseline(listings::valuationPrice);
     Predicate<String> admitted = admitted(state);
     AccountBatches accounts = new AccountBatches(state);
     Valuation valuation = new Valuation(accounts);
@@ -45,14 +45,17 @@ public final class Ranking {
                 accounts.forEachUser(
                     user -> {
                       if (admitted.test(user)) {
-                        ranked.accept(previous.comparedWith(valuation.of(user, 0).orElseThrow()));
+                        ranked.accept(previous.of(valuation.of(user, 0).orElseThrow(), baseline));
                       }
                     }));
     symbols = valuation.symbols();
-    warnings = PriceWarnings.of(state, symbols);
+    PriceTimes times =
+        PriceTimes.of(
+            symbols.stream().flatMap(symbol -> listings.valuationPrice(symbol).stream()).toList());
+    warnings = PriceWarnings.of(state, symbols, times);
+    leftOut = List.of();
     heading =
-        previous
-            .heading()
+        heading(previous, baseline, times)
             .setLogIndex(applied.index())
             .setTimeMillis(applied.logTimeMillis())
             .setPriceSource(valuation.priceSource())
@@ -60,18 +63,27 @@ public final class Ranking {
   }
 
   /** The same for the values that a closing has stored. */
-  public Ranking(StateReader state, Closing closing) {
+  public Ranking(StateReader state, Closing asked) {
     ClosingRows rows = new ClosingRows(state);
+    // A large one is read from a later view, which may have a further correction.
+    Optional<Closing> kept = rows.newestStored(stored -> stored.getNumber() == asked.getNumber());
+    Closing closing = kept.orElse(asked);
     incarnation = ClusterLife.idIn(state);
-    Previous previous = Previous.before(rows, closing.getNumber());
+    Comparison previous = Comparison.before(rows, closing.getNumber());
+    Comparison baseline =
+        previous.baseline(symbol -> rows.stock(closing, symbol).flatMap(ClosingStock::best));
     standings =
         new Standings(
-            ranked -> rows.values(closing, value -> ranked.accept(previous.comparedWith(value))));
+            ranked ->
+                kept.ifPresent(
+                    whole ->
+                        rows.values(whole, value -> ranked.accept(previous.of(value, baseline)))));
     symbols = List.of();
-    warnings = PriceWarnings.of(rows, closing);
+    PriceTimes times = PriceWarnings.fetchedTimes(rows, closing);
+    warnings = PriceWarnings.of(rows, closing, times);
+    leftOut = closing.getFinal() ? rows.leftOut(closing) : List.of();
     heading =
-        previous
-            .heading()
+        heading(previous, baseline, times)
             .setLogIndex(closing.getLogIndex())
             .setTimeMillis(closing.getTimeMillis())
             .setPriceSource(closing.getPriceSource())
@@ -79,43 +91,17 @@ public final class Ranking {
             .build();
   }
 
-  /** The closing with which a ranking is compared, if there is one. */
-  private record Previous(ClosingRows rows, Optional<Closing> closing, Standings standings) {
-    static Previous before(ClosingRows rows, long number) {
-      Optional<Closing> closing = rows.newestStored(stored -> stored.getNumber() < number);
-      return new Previous(
-          rows,
-          closing,
-          new Standings(
-              ranked ->
-                  closing.ifPresent(
-                      stored -> rows.values(stored, value -> ranked.accept(unranked(value))))));
-    }
+  private static RankingPage.Builder heading(
+      Comparison previous, Comparison baseline, PriceTimes times) {
+    return RankingPage.newBuilder()
+        .setPreviousClosingMillis(previous.timeMillis())
+        .setBaselineClosingMillis(baseline.timeMillis())
+        .setPriceTimeMillis(times.medianMillis());
+  }
 
-    RankingPage.Builder heading() {
-      return RankingPage.newBuilder()
-          .setPreviousClosingMillis(closing.map(Closing::getTimeMillis).orElse(0L));
-    }
-
-    RankedAccount comparedWith(Portfolio now) {
-      Portfolio then = closing.flatMap(stored -> rows.value(stored, now.getUser())).orElse(null);
-      if (then == null) {
-        return unranked(now);
-      }
-      RankedAccount.Builder account =
-          unranked(now).toBuilder().setPreviousRank(standings.rankOf(unranked(then)));
-      if (now.hasReturnPpm() && then.hasReturnPpm()) {
-        Valuation.minus(OptionalLong.of(now.getProfitCents()), then.getProfitCents())
-            .ifPresent(account::setProfitChangeCents);
-        Valuation.minus(OptionalLong.of(now.getReturnPpm()), then.getReturnPpm())
-            .ifPresent(account::setReturnChangePpm);
-      }
-      return account.build();
-    }
-
-    private static RankedAccount unranked(Portfolio portfolio) {
-      return RankedAccount.newBuilder().setPortfolio(portfolio).build();
-    }
+  /** Whether it has all accounts of its closing. */
+  boolean isWhole() {
+    return size() == Math.min(heading.getClosing().getAccounts(), MachineLimits.RANKED_MAX);
   }
 
   /** Whose accounts are ranked. */
@@ -137,7 +123,9 @@ public final class Ranking {
 
   /** Names the state that it shows; a page's cursor begins with it. */
   public String id() {
-    return Long.toString(incarnation, Character.MAX_RADIX) + "-" + heading.getLogIndex();
+    // Pages from before and after a correction must not be mixed.
+    long version = heading.getLogIndex() + heading.getClosing().getCorrections();
+    return Long.toString(incarnation, Character.MAX_RADIX) + "-" + version;
   }
 
   public int size() {
@@ -149,11 +137,12 @@ public final class Ranking {
     return symbols;
   }
 
-  RankingPage page(int from, int count) {
+  RankingPage page(int from, int count, boolean isForStaff) {
     RankingPage.Builder page =
         heading.toBuilder().setTotal(size()).setWarningsTotal(warnings.size());
     if (from == 0) {
       warnings.stream().limit(MachineLimits.PRICE_WARNINGS_MAX).forEach(page::addWarnings);
+      page.addAllLeftOut(isForStaff ? leftOut : List.of());
     }
     int to = Math.min(size(), from + count);
     for (int place = from; place < to; place++) {

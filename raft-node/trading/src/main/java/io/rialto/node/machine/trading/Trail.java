@@ -9,7 +9,8 @@ import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** The audit events of the entry being applied, in log order (trading rules, "Audit log"). */
@@ -18,7 +19,7 @@ final class Trail {
   private final AuditBlocks.Writer block;
   private final boolean hasFills;
   private final boolean hasFeed;
-  private final List<String> bought = new ArrayList<>();
+  private final List<Map.Entry<String, Side>> fills = new ArrayList<>();
 
   Trail(Step step, Predicate<Feature> features) {
     this.hasFills = features.test(Feature.AUDITED_FILLS);
@@ -72,18 +73,16 @@ final class Trail {
 
   /** Follows the event of a commit or a firing. */
   void filled(long number, Side side, Account account, String symbol, long shares) {
-    if (side == Side.BUY) {
-      bought.add(symbol);
-    }
+    fills.add(Map.entry(symbol, side));
     if (hasFills) {
       block.fill(number, user(account), side.orderKind(), symbol, shares);
     }
   }
 
-  /** Hands over the symbols that were bought since the last call. */
-  void takeBought(Consumer<String> taker) {
-    bought.forEach(taker);
-    bought.clear();
+  /** Hands over the symbols that were traded since the last call. */
+  void takeFills(BiConsumer<String, Side> taker) {
+    fills.forEach(fill -> taker.accept(fill.getKey(), fill.getValue()));
+    fills.clear();
   }
 
   /** A trigger or an order has bought or sold out of its reserve, for so many cents. */

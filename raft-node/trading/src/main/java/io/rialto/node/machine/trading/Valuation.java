@@ -76,9 +76,66 @@ final class Valuation {
       return Optional.empty();
     }
     Settlement.anticipateTurns(account, state, rounds);
+    return Optional.of(of(account, positionsMax));
+  }
+
+  Portfolio of(Account account, int positionsMax) {
     List<Position> positions = new ArrayList<>();
-    account.forEachHolding((symbol, holding) -> positions.add(position(symbol, holding)));
-    long cash = account.cashCents() + account.reservedCents();
+    account.forEachHolding(
+        (symbol, holding) -> positions.add(position(symbol, holding.total(), holding.costCents())));
+    return total(
+        account.user(),
+        account.cashCents() + account.reservedCents(),
+        account.funding(),
+        positions,
+        positionsMax);
+  }
+
+  /** The part of a portfolio that depends on no price: cash, deposits and holdings. */
+  static Portfolio inputsOf(Portfolio valued) {
+    Portfolio.Builder inputs =
+        valued.toBuilder()
+            .clearValueCents()
+            .clearPriceTimeMillis()
+            .clearRealizedCents()
+            .clearUnrealizedCents()
+            .clearProfitCents()
+            .clearReturnPpm();
+    for (Position.Builder position : inputs.getPositionsBuilderList()) {
+      position
+          .clearPriceCents()
+          .clearPriceTimeMillis()
+          .clearValueCents()
+          .clearUnrealizedCents()
+          .clearHalted();
+    }
+    return inputs.build();
+  }
+
+  /** Values what {@link #inputsOf} has left. It reads no account. */
+  Portfolio again(Portfolio inputs, int positionsMax) {
+    long grossCents = inputs.getGrossDepositsCents();
+    Optional<Funding> funding =
+        inputs.hasGrossDepositsCents()
+            ? Optional.of(new Funding(grossCents, grossCents - inputs.getNetDepositsCents()))
+            : Optional.empty();
+    List<Position> positions = new ArrayList<>();
+    for (Position held : inputs.getPositionsList()) {
+      long costCents = held.hasCostCents() ? held.getCostCents() : Holding.COST_UNKNOWN;
+      positions.add(
+          position(held.getSymbol(), held.getShares(), costCents).toBuilder()
+              .clearHalted()
+              .build());
+    }
+    return total(inputs.getUser(), inputs.getCashCents(), funding, positions, positionsMax);
+  }
+
+  private static Portfolio total(
+      String user,
+      long cash,
+      Optional<Funding> funding,
+      List<Position> positions,
+      int positionsMax) {
     Portfolio.Builder portfolio =
         Portfolio.newBuilder()
             .setUser(user)
@@ -94,8 +151,8 @@ final class Valuation {
     OptionalLong atCost = sum(cash, positions, Position::hasCostCents, Position::getCostCents);
     value.ifPresent(portfolio::setValueCents);
     atCost.ifPresent(cost -> minus(value, cost).ifPresent(portfolio::setUnrealizedCents));
-    account.funding().ifPresent(funding -> addProfit(portfolio, funding, value, atCost));
-    return Optional.of(portfolio.build());
+    funding.ifPresent(known -> addProfit(portfolio, known, value, atCost));
+    return portfolio.build();
   }
 
   private static void addProfit(
@@ -119,17 +176,17 @@ final class Valuation {
     }
   }
 
-  private Position position(String symbol, Holding holding) {
+  private Position position(String symbol, long shares, long costCents) {
     Position.Builder position =
-        prices.computeIfAbsent(symbol, this::priced).toBuilder().setShares(holding.total());
+        prices.computeIfAbsent(symbol, this::priced).toBuilder().setShares(shares);
     OptionalLong value =
         position.hasPriceCents()
-            ? exactly(() -> Math.multiplyExact(holding.total(), position.getPriceCents()))
+            ? exactly(() -> Math.multiplyExact(shares, position.getPriceCents()))
             : OptionalLong.empty();
     value.ifPresent(position::setValueCents);
-    if (holding.costCents() != Holding.COST_UNKNOWN) {
-      position.setCostCents(holding.costCents());
-      minus(value, holding.costCents()).ifPresent(position::setUnrealizedCents);
+    if (costCents != Holding.COST_UNKNOWN) {
+      position.setCostCents(costCents);
+      minus(value, costCents).ifPresent(position::setUnrealizedCents);
     }
     return position.build();
   }

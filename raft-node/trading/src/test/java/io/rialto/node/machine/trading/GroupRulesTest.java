@@ -158,7 +158,7 @@ class GroupRulesTest {
     for (int user = 0; user < 600; user++) {
       floor.own("u" + user, "S" + user % 7, 1 + user, 10_00 + user);
     }
-    assertThat(new Ranking(floor.state).page(0, 1_000).getAccountsList())
+    assertThat(new Ranking(floor.state).page(0, 1_000, true).getAccountsList())
         .hasSize(601)
         .extracting(RankedAccount::getPortfolio)
         .allSatisfy(

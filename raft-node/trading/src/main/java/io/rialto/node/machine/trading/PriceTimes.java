@@ -1,0 +1,26 @@
+package io.rialto.node.machine.trading;
+
+import java.util.Collection;
+
+/**
+ * The times of one ranking's prices. Comparing a price with the others tells a frozen feed from a
+ * closed market, without a calendar.
+ */
+record PriceTimes(long medianMillis, long newestMillis) {
+  private static final long BEHIND_MEDIAN_MILLIS_MAX = 2 * 3_600_000L;
+
+  /** More than a market trades after hours, and less than it is closed overnight. */
+  private static final long BEHIND_NEWEST_MILLIS_MAX = 5 * 3_600_000L;
+
+  static PriceTimes of(Collection<Listing.Price> prices) {
+    long[] times = prices.stream().mapToLong(Listing.Price::timeMillis).sorted().toArray();
+    return times.length == 0
+        ? new PriceTimes(0, 0)
+        : new PriceTimes(times[times.length / 2], times[times.length - 1]);
+  }
+
+  boolean areHoursAfter(long priceMillis) {
+    return medianMillis - priceMillis > BEHIND_MEDIAN_MILLIS_MAX
+        || newestMillis - priceMillis > BEHIND_NEWEST_MILLIS_MAX;
+  }
+}
