@@ -9,9 +9,9 @@ import io.rialto.proto.calls.ClosingPrice;
 record FinalPriceChoice(Listings listings, Settings settings, long closeMillis, FetchRound round)
     implements PriceChoice {
   static final String AFTER_CLOSE = "AFTER_CLOSE";
+  static final String UNCONFIRMED = "unconfirmed";
 
   private static final String OLDER_THAN_FILL = "OLDER_THAN_FILL";
-  private static final String UNCONFIRMED = "unconfirmed";
   private static final String BEFORE_SPLIT = "split";
 
   @Override

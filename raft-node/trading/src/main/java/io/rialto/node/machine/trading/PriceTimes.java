@@ -1,6 +1,6 @@
 package io.rialto.node.machine.trading;
 
-import java.util.Collection;
+import java.util.stream.LongStream;
 
 /**
  * The times of one ranking's prices. Comparing a price with the others tells a frozen feed from a
@@ -12,8 +12,8 @@ record PriceTimes(long medianMillis, long newestMillis) {
   /** More than a market trades after hours, and less than it is closed overnight. */
   private static final long BEHIND_NEWEST_MILLIS_MAX = 5 * 3_600_000L;
 
-  static PriceTimes of(Collection<Listing.Price> prices) {
-    long[] times = prices.stream().mapToLong(Listing.Price::timeMillis).sorted().toArray();
+  static PriceTimes of(LongStream millis) {
+    long[] times = millis.sorted().toArray();
     return times.length == 0
         ? new PriceTimes(0, 0)
         : new PriceTimes(times[times.length / 2], times[times.length - 1]);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** Finds the held stocks whose price in a ranking is in doubt. */
 final class PriceWarnings {
@@ -54,22 +55,27 @@ final class PriceWarnings {
         && !others.areHoursAfter(quote.priceTimeMillis());
   }
 
-  /** A decided price stays out, since its time is the close's, even on a Sunday. */
+  /**
+   * A stock whose price at the close was missed may have traded until then. Other decided prices
+   * stay out, since their time is the close's even on a Sunday.
+   */
   static PriceTimes fetchedTimes(ClosingRows rows, Closing closing) {
-    List<Listing.Price> prices = new ArrayList<>();
+    LongStream.Builder times = LongStream.builder();
     rows.stocks(
         closing,
         "",
         stock -> {
-          stock
-              .best()
-              .filter(price -> stock.price().getStatus().equals(ClosingStock.FETCHED))
-              .filter(
-                  price -> price.timeMillis() <= closing.getTimeMillis() + closing.getRoundMillis())
-              .ifPresent(prices::add);
+          ClosingPrice price = stock.price();
+          if (price.getProblem().equals(FinalPriceChoice.AFTER_CLOSE)
+              || price.getDoubt().equals(FinalPriceChoice.UNCONFIRMED)) {
+            times.add(closing.getTimeMillis());
+          } else if (price.getStatus().equals(ClosingStock.FETCHED)
+              && price.getPriceTimeMillis() <= closing.getTimeMillis() + closing.getRoundMillis()) {
+            times.add(price.getPriceTimeMillis());
+          }
           return true;
         });
-    return PriceTimes.of(prices);
+    return PriceTimes.of(times.build());
   }
 
   /** Of a stored closing's. */
@@ -123,12 +129,15 @@ final class PriceWarnings {
         default -> DROPPED;
       };
     }
+    if (!price.getDoubt().isEmpty()) {
+      return price.getDoubt();
+    }
     boolean isFar =
         closing.getTimeMillis() - price.getPriceTimeMillis()
                 > MachineLimits.CLOSING_PRICE_AGE_MILLIS_MAX
             || price.getPriceTimeMillis() - closing.getWaitsUntilMillis()
                 > MachineLimits.CLOSING_LATE_MILLIS_MAX;
-    return isFar || others.areHoursAfter(price.getPriceTimeMillis()) ? STALE : price.getDoubt();
+    return isFar || others.areHoursAfter(price.getPriceTimeMillis()) ? STALE : "";
   }
 
   private static List<PriceWarning> staleLast(Collection<PriceWarning> warnings) {

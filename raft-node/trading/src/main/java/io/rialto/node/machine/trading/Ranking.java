@@ -51,7 +51,9 @@ public final class Ranking {
     symbols = valuation.symbols();
     PriceTimes times =
         PriceTimes.of(
-            symbols.stream().flatMap(symbol -> listings.valuationPrice(symbol).stream()).toList());
+            symbols.stream()
+                .flatMap(symbol -> listings.valuationPrice(symbol).stream())
+                .mapToLong(Listing.Price::timeMillis));
     warnings = PriceWarnings.of(state, symbols, times);
     leftOut = List.of();
     heading =
