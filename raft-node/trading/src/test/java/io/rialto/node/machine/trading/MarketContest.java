@@ -73,7 +73,7 @@ final class MarketContest {
             .setHaltOnMovePercent(15)
             .setClosesMillis(closeMillis)
             .setDailyClosing("18:00Z"));
-    while (!group.queries.ask(FINAL).reason().isEmpty()) {
+    while (!isStoredAt(nextMillis())) {
       assertThat(floor.now())
           .as("the end of seed %d", seed)
           .isLessThan(closeMillis + 9 * DAY_MILLIS);
@@ -110,17 +110,17 @@ final class MarketContest {
     }
   }
 
-  private void step() {
+  private long nextMillis() {
     boolean isBusy = Math.abs(floor.now() - closeMillis) <= HOUR || !wanted().isEmpty();
     long next =
         floor.now() + (isBusy && floor.now() < closeMillis + HOUR ? SLOT_MILLIS : 30 * MINUTE);
     for (Map.Entry<Long, Long> outage : outages.entrySet()) {
       next = next >= outage.getKey() ? Math.max(next, outage.getValue()) : next;
     }
-    group.passTo(next);
-    if (group.queries.ask(FINAL).reason().isEmpty()) {
-      return;
-    }
+    return next;
+  }
+
+  private void step() {
     enterSplits();
     wanted().stream()
         .filter(symbol -> fetchedMillis.get(symbol) + MINUTE <= floor.now())
@@ -135,6 +135,11 @@ final class MarketContest {
           CorrectRankingRequest.newBuilder()
               .setAccept(random.nextBoolean() ? "previous" : "later"));
     }
+  }
+
+  private boolean isStoredAt(long millis) {
+    group.passTo(millis);
+    return group.queries.ask(FINAL).reason().isEmpty();
   }
 
   private List<String> wanted() {
@@ -161,6 +166,7 @@ final class MarketContest {
         .removeIf(
             due ->
                 due.getValue() <= floor.now()
+                    && !isStoredAt(floor.now())
                     && group
                         .act(group.split(due.getKey(), stocks.get(due.getKey()).splitInto, 1))
                         .getReason()
