@@ -233,7 +233,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
   }
 
   private boolean isRefused(String name, String password, StreamObserver<AccessReply> out) {
-    Optional<String> fault = CommandShape.checkUser(name).or(() -> passwords.fault(password));
+    Optional<String> fault = NameAdvice.check(name).or(() -> passwords.fault(password));
     fault.ifPresent(words -> AccessOperations.refuse(out, KIND, Refusal.invalid(words)));
     return fault.isPresent();
   }
@@ -254,7 +254,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
 
   @Override
   public void putUser(PutUserRequest request, StreamObserver<AccessReply> out) {
-    Optional<String> fault = CommandShape.checkUser(request.getUser());
+    Optional<String> fault = NameAdvice.check(request.getUser());
     if (fault.isPresent() || request.getRole() == Role.UNRECOGNIZED) {
       AccessOperations.refuse(out, KIND, Refusal.invalid(fault.orElse("there is no such role")));
       return;

@@ -26,7 +26,6 @@ import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.access.ListInvitationsReply;
 import io.rialto.proto.access.ListInvitationsRequest;
 import io.rialto.proto.access.RevokeInvitationRequest;
-import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -168,7 +167,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
           ? Optional.empty()
           : Optional.of("a check takes neither a user nor a password");
     }
-    return CommandShape.checkUser(request.getUser())
+    return NameAdvice.check(request.getUser())
         .or(() -> reserved(request.getUser()))
         .or(() -> passwords.fault(request.getPassword()));
   }
