@@ -38,8 +38,8 @@ final class ContestRules {
   static SetRulesRequest forSimulator() {
     return common()
         .setHaltOnMovePercent(0)
-        .setPriceIntervalMillis(3_000)
-        .setSourceDelayMillis(15_000)
+        .setPriceIntervalMillis(TimeUnit.SECONDS.toMillis(INTERVAL_SECONDS_MIN))
+        .setSourceDelayMillis(TimeUnit.SECONDS.toMillis(2 * INTERVAL_SECONDS_MIN))
         .build();
   }
 

@@ -32,6 +32,12 @@ class ContestTest {
     return new PriceSettings(Map.of(PriceSettings.SOURCE, List.of(source)));
   }
 
+  @Test
+  void theSimulatorIsFetchedEvery15SecondsAndTwiceWithinTheDelay() {
+    assertThat(ContestRules.forSimulator().getPriceIntervalMillis()).isEqualTo(15_000);
+    assertThat(ContestRules.forSimulator().getSourceDelayMillis()).isEqualTo(30_000);
+  }
+
   @ParameterizedTest
   @CsvSource({"60, 0, 60, 1800", "8, 800, 480, 2160", "0, 0, 15, 1800", "60, 1, 86400, 174000"})
   void theIntervalAndTheDelayFollowTheBudget(
