@@ -334,6 +334,20 @@ paths:
         "503": {$ref: "#/components/responses/ResourceRetry"}
         "504": {$ref: "#/components/responses/ResourceUnknown"}
         default: {$ref: "#/components/responses/ResourceOther"}
+  /ranking/corrections:
+    post:
+      operationId: correctRanking
+      summary: Sets final prices and changes who is ranked, all or nothing. For administrators, in storage format 9.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/RankingCorrection"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClosingResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
   /values:
     get:
       operationId: readValues
@@ -1116,7 +1130,9 @@ components:
           properties:
             portfolio: {$ref: "#/components/schemas/Portfolio"}
     RankedAccount:
-      description: Equal returns share a rank. An account with an unknown return has none, and comes last. The changes are those since the previous closing.
+      description: |
+        Equal returns share a rank. An account with an unknown return has none, and comes last. The changes are those since the previous closing,
+        and the baseline is the last closing that has older prices.
       allOf:
         - $ref: "#/components/schemas/AccountFigures"
         - type: object
@@ -1126,8 +1142,11 @@ components:
             previousRank: {$ref: "#/components/schemas/CountOrNull"}
             profitChange: {$ref: "#/components/schemas/SignedMoneyOrNull"}
             returnChangePercent: {type: string, pattern: '^-?[0-9]+\.[0-9]{4}$', nullable: true}
+            baselineRank: {$ref: "#/components/schemas/CountOrNull"}
+            baselineProfitChange: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+            baselineReturnChangePercent: {type: string, pattern: '^-?[0-9]+\.[0-9]{4}$', nullable: true}
     RankingPage:
-      description: The first page has up to 1,000 `warnings`. `closing` is null in a current ranking.
+      description: The first page has up to 1,000 `warnings`. `closing` is null in a current ranking. `priceTime` is the median time of the prices.
       allOf:
         - $ref: "#/components/schemas/Outcome"
         - type: object
@@ -1140,11 +1159,14 @@ components:
             total: {$ref: "#/components/schemas/Count"}
             priceSource: {$ref: "#/components/schemas/TextOrNull"}
             previousClosingTime: {$ref: "#/components/schemas/CountOrNull"}
+            baselineClosingTime: {$ref: "#/components/schemas/CountOrNull"}
+            priceTime: {$ref: "#/components/schemas/CountOrNull"}
+            leftOut: {type: array, items: {type: string}, description: "On the final ranking's first page, up to 1,000 users who can be put back. Empty for traders."}
             warningsTotal: {$ref: "#/components/schemas/Count"}
             warnings: {type: array, items: {$ref: "#/components/schemas/PriceWarning"}}
             closing: {$ref: "#/components/schemas/ClosingOrNull"}
     PriceWarning:
-      description: A held stock whose price is in doubt. The `reason` is unpriced, halted, dropped, stale or decided; later releases may add others.
+      description: A held stock whose price is in doubt. The `reason` is unpriced, halted, dropped, stale, unconfirmed, split or decided; later releases may add others.
       type: object
       required: [symbol, reason, price, priceTime]
       properties:
@@ -1152,8 +1174,9 @@ components:
         reason: {type: string}
         price: {$ref: "#/components/schemas/MoneyOrNull"}
         priceTime: {$ref: "#/components/schemas/CountOrNull"}
+        marketClosed: {type: boolean, description: It is stale only because its market is closed.}
     Closing:
-      description: The `status` is pricing, valuing or stored. `waitsUntil` is its time plus the source delay.
+      description: The `status` is pricing, valuing or stored. `waitsUntil` is its time plus the source delay. `correctedAt` is the time of the last correction.
       type: object
       required: &closingRequired
         [number, time, final, status, waitsUntil, symbols, waitingSymbols, logIndex, valuedAt, accounts, unrankedAccounts, priceSource]
@@ -1170,13 +1193,19 @@ components:
         accounts: {$ref: "#/components/schemas/Count"}
         unrankedAccounts: {$ref: "#/components/schemas/Count"}
         priceSource: {$ref: "#/components/schemas/TextOrNull"}
+        roundMillis: {$ref: "#/components/schemas/CountOrNull"}
+        holdingsStored: {type: boolean}
+        corrections: {$ref: "#/components/schemas/Count"}
+        correctedAt: {$ref: "#/components/schemas/CountOrNull"}
     ClosingOrNull:
       type: object
       nullable: true
       required: *closingRequired
       properties: *closingFields
     ClosingPrice:
-      description: The `status` is waiting, fetched, decided or latest. A `problem` is SYMBOL_HALTED, SPLIT or the source's answer.
+      description: |
+        The `status` is waiting, fetched, decided or latest. A `problem` is SYMBOL_HALTED, SPLIT, AFTER_CLOSE, OLDER_THAN_FILL or the source's
+        answer. A `doubt` is unconfirmed or split. While the final closing waits, `previousPrice` is the previous closing's, converted for splits.
       type: object
       required: [symbol, status, price, priceTime, problem]
       properties:
@@ -1185,6 +1214,9 @@ components:
         price: {$ref: "#/components/schemas/MoneyOrNull"}
         priceTime: {$ref: "#/components/schemas/CountOrNull"}
         problem: {$ref: "#/components/schemas/TextOrNull"}
+        doubt: {$ref: "#/components/schemas/TextOrNull"}
+        previousPrice: {$ref: "#/components/schemas/MoneyOrNull"}
+        previousPriceTime: {$ref: "#/components/schemas/CountOrNull"}
     ClosingPage:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -1210,6 +1242,22 @@ components:
           required: [closingPrice]
           properties:
             closingPrice: {$ref: "#/components/schemas/ClosingPrice"}
+    RankingCorrection:
+      description: It needs at least one field. `accept` is previous or later, and decides the stocks whose problem is AFTER_CLOSE.
+      additionalProperties: false
+      type: object
+      properties:
+        prices: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/NewClosingPrice"}}
+        accept: {type: string}
+        leaveOut: {type: array, maxItems: 100, items: {type: string}}
+        putBack: {type: array, maxItems: 100, items: {type: string}}
+    ClosingResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [closing]
+          properties:
+            closing: {$ref: "#/components/schemas/Closing"}
     ClosingValue:
       allOf:
         - $ref: "#/components/schemas/AccountFigures"
@@ -1220,12 +1268,14 @@ components:
             time: {$ref: "#/components/schemas/Count"}
             final: {type: boolean}
     ValueHistory:
+      description: The `finalPortfolio` is the account in the final ranking. It is absent unless that closing has `holdingsStored`.
       allOf:
         - $ref: "#/components/schemas/Outcome"
         - type: object
           required: [values]
           properties:
             values: {type: array, items: {$ref: "#/components/schemas/ClosingValue"}}
+            finalPortfolio: {$ref: "#/components/schemas/Portfolio"}
     NewHalt:
       additionalProperties: false
       type: object

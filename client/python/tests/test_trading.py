@@ -187,6 +187,23 @@ def test_the_final_ranking_has_warnings_and_changes(start_node: StartNode, conne
     assert [(each.previous_rank, each.return_change_ppm) for each in ranking.accounts] == [(None, -5)]
 
 
+def test_a_ranking_is_corrected_in_one_call(start_node: StartNode, connect: Connect) -> None:
+    refusal = "rialto.calls.v1.CorrectRankingRequest needs storage format 9: run `rialto cluster upgrade`"
+    node = start_node(trading.Reply(code=trading.OVERLOADED, message=refusal), trading.Reply())
+    node.answers.append(answer(calls.RankingPage(closing=calls.Closing(corrected_millis=7), left_out=["bob"])))
+    group = connect(node).trading
+    with pytest.raises(TypeError, match="lists of names"):
+        group.correct_ranking("root", leave_out="bob")
+    with pytest.raises(RetryError, match="storage format 9"):
+        group.correct_ranking("root", accept="later")
+    group.correct_ranking("root", prices_cents={"FB": 0}, leave_out=["bob"])
+    sent = calls.CorrectRankingRequest.FromString(node.requests[1].command.call.body)
+    price = calls.SetClosingPriceRequest(symbol="FB", price_cents=0)
+    assert sent == calls.CorrectRankingRequest(prices=[price], leave_out=["bob"])
+    ranking = group.ranking(final=True)
+    assert (ranking.corrected_millis, ranking.left_out) == (7, ("bob",))
+
+
 def test_a_cancel_is_pending_only_while_the_order_is_open(start_node: StartNode, connect: Connect) -> None:
     orders = [calls.Order(status=status, cancel_requested_millis=5) for status in ("open", "filled")]
     node = start_node(*(trading.Reply(body=calls.OrderReply(order=each).SerializeToString()) for each in orders))

@@ -197,7 +197,7 @@ class _Attempts(Generic[Q, R]):
     def _refused(self, endpoint: str, reply: R, coded: Coded) -> Ending[R] | None:
         self._refusal = reply
         self._trouble = f"{endpoint}: {coded.message}"
-        if (self._is_uncertain and not self._method.may_repeat) or _needs_format_8(coded):
+        if (self._is_uncertain and not self._method.may_repeat) or _needs_upgrade(coded):
             return self._give_up()
         self._failures_in_a_row += 1
         if coded.code in _FOR_ANOTHER_NODE:
@@ -225,9 +225,10 @@ class _Attempts(Generic[Q, R]):
         return self._deadline - time.monotonic()
 
 
-def _needs_format_8(coded: Coded) -> bool:
+def _needs_upgrade(coded: Coded) -> bool:
     """Only the message tells this refusal from an overload, and waiting does not end it."""
-    return coded.message.startswith("rialto.calls.") and " needs storage format 8:" in coded.message
+    names_format = any(f" needs storage format {number}:" in coded.message for number in (8, 9))
+    return coded.message.startswith("rialto.calls.") and names_format
 
 
 def _jittered(seconds: float) -> float:

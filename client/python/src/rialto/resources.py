@@ -195,16 +195,22 @@ class RankedAccount:
     """At the previous closing. The changes are those since then."""
     profit_change_cents: int | None = None
     return_change_ppm: int | None = None
+    baseline_rank: int | None = None
+    """The same three for the last closing that has older prices. None from a node of 0.3.0."""
+    baseline_profit_change_cents: int | None = None
+    baseline_return_change_ppm: int | None = None
 
 
 @dataclass(frozen=True)
 class PriceWarning:
-    """A held stock whose price is in doubt. The reason is unpriced, halted, dropped, stale or decided."""
+    """A held stock whose price is in doubt: unpriced, halted, dropped, stale, unconfirmed, split or decided."""
 
     symbol: str
     reason: str
     price_cents: int | None
     price_time_millis: int
+    market_closed: bool = False
+    """It is stale only because its market is closed."""
 
 
 @dataclass(frozen=True)
@@ -219,3 +225,11 @@ class Ranking:
     """At most 1,000 of `warnings_total`."""
     warnings_total: int = 0
     previous_closing_millis: int = 0
+    baseline_closing_millis: int = 0
+    price_time_millis: int = 0
+    """The median time of the prices."""
+    corrections: int = 0
+    corrected_millis: int = 0
+    """When the final ranking was last corrected."""
+    left_out: tuple[str, ...] = ()
+    """At most 1,000 users whom `correct_ranking` can put back. Empty for traders."""

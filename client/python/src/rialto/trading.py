@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import uuid
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Literal, TypeVar
 
 from . import _limits
@@ -190,6 +190,26 @@ class Trading:
             return _ranking(pages)
         raise RetryError(UNAVAILABLE, "the ranking kept expiring before its last page")
 
+    def correct_ranking(
+        self,
+        user: str,
+        *,
+        prices_cents: Mapping[str, int] | None = None,
+        accept: Literal["previous", "later"] | None = None,
+        leave_out: Iterable[str] = (),
+        put_back: Iterable[str] = (),
+    ) -> None:
+        """Sets final prices and changes who is ranked, all or nothing; for administrators, in storage format 9.
+
+        `user` is as for `set_rules`. Users need a stored ranking, or the call is rejected with NOT_FINAL_YET.
+        """
+        if isinstance(leave_out, str) or isinstance(put_back, str):
+            raise TypeError("leave_out and put_back are lists of names, not one name")
+        request = calls.CorrectRankingRequest(accept=accept, leave_out=leave_out, put_back=put_back)
+        for symbol, cents in (prices_cents or {}).items():
+            request.prices.add(symbol=symbol, price_cents=_whole(cents))
+        self._command_once(user, request, calls.Closing)
+
     def halts(self) -> Iterator[Halt]:
         """The halted symbols, in alphabetical order."""
         pages = self._pages(calls.ListHaltsRequest(), calls.HaltPage)
@@ -326,11 +346,16 @@ def _ranking(pages: list[calls.RankingPage]) -> Ranking:
         warnings=tuple(_read(PriceWarning, each) for each in first.warnings),
         warnings_total=first.warnings_total,
         previous_closing_millis=first.previous_closing_millis,
+        baseline_closing_millis=first.baseline_closing_millis,
+        price_time_millis=first.price_time_millis,
+        corrections=first.closing.corrections,
+        corrected_millis=first.closing.corrected_millis,
+        left_out=tuple(first.left_out),
     )
 
 
 def _ranked(read: calls.RankedAccount) -> RankedAccount:
-    ranks = {"rank": read.rank or None, "previous_rank": read.previous_rank or None}
+    ranks = {name: getattr(read, name) or None for name in ("rank", "previous_rank", "baseline_rank")}
     return _read(RankedAccount, read, portfolio=_portfolio(read.portfolio), **ranks)
 
 

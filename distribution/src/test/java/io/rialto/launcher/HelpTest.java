@@ -59,7 +59,8 @@ class HelpTest {
 
     assertThat(calls)
         .containsAll(Subcommands.coveredCalls())
-        .doesNotContain("get-closing", "set-closing-price", "list-values", "list-holdings");
+        .doesNotContain(
+            "get-closing", "set-closing-price", "correct-ranking", "list-values", "list-holdings");
     assertThat(Overview.full(ALL))
         .contains(calls)
         .containsOnlyOnce("access close|enable ")

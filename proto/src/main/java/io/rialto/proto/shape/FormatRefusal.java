@@ -13,8 +13,17 @@ public final class FormatRefusal {
    * Whether the call needs format 8. Callers of format 7's calls rely on waiting for an upgrade.
    */
   public static boolean needsFormat8(int code, String message) {
+    return needs(8, code, message);
+  }
+
+  /** Whether the call needs format 9. */
+  public static boolean needsFormat9(int code, String message) {
+    return needs(9, code, message);
+  }
+
+  private static boolean needs(int format, int code, String message) {
     return code == ResultCode.OVERLOADED_VALUE
         && message.startsWith("rialto.calls.")
-        && message.contains(" needs storage format 8:");
+        && message.contains(" needs storage format " + format + ":");
   }
 }

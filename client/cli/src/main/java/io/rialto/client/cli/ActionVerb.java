@@ -101,7 +101,7 @@ abstract class ActionVerb extends CallVerb.WithClientId {
       SplitSymbolRequest request =
           SplitSymbolRequest.newBuilder()
               .setClientId(clientId().orElseThrow())
-              .setSymbol(symbol)
+              .setSymbol(HumanInput.symbol(symbol))
               .setNewShares(Integer.parseInt(shares.group(1)))
               .setOldShares(Integer.parseInt(shares.group(2)))
               .setPriceCents(priceCents)
@@ -132,7 +132,7 @@ abstract class ActionVerb extends CallVerb.WithClientId {
       SettleSymbolRequest request =
           SettleSymbolRequest.newBuilder()
               .setClientId(clientId().orElseThrow())
-              .setSymbol(symbol)
+              .setSymbol(HumanInput.symbol(symbol))
               .setPriceCents(priceCents)
               .build();
       return withCaller(

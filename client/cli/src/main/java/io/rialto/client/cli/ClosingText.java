@@ -3,14 +3,16 @@ package io.rialto.client.cli;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.shape.Money;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What the final closing waits for at {@code nowMillis}, and what an administrator can do. */
-record ClosingText(Rules rules, long nowMillis) {
+record ClosingText(Rules rules, Map<String, Halt> halts, long nowMillis) {
   /** Stocks take turns when the budget is short, so one missed interval is no cause for alarm. */
   private static final int OVERDUE_INTERVALS = 5;
 
@@ -43,14 +45,71 @@ record ClosingText(Rules rules, long nowMillis) {
             > Math.max(MINUTE_MILLIS, OVERDUE_INTERVALS * rules.getPriceIntervalMillis());
     page.getPricesList().stream()
         .filter(price -> isOverdue || !price.getProblem().isEmpty())
-        .map(ClosingText::advice)
+        .filter(price -> !isAfterClose(price))
+        .map(this::advice)
         .forEach(lines::add);
+    lines.addAll(offers(page.getPricesList().stream().filter(ClosingText::isAfterClose).toList()));
     return lines;
   }
 
-  private static String advice(ClosingPrice price) {
+  static boolean isAfterClose(ClosingPrice price) {
+    return price.getProblem().equals("AFTER_CLOSE");
+  }
+
+  static boolean isHalted(ClosingPrice price) {
+    return price.getProblem().equals("SYMBOL_HALTED");
+  }
+
+  private List<String> offers(List<ClosingPrice> prices) {
+    List<String> lines = new ArrayList<>();
+    if (prices.isEmpty()) {
+      return lines;
+    }
+    lines.add(
+        "these stocks have only a price from well after the close of "
+            + Moments.dayAndDateTime(rules.getClosesMillis())
+            + ", so an administrator must choose:");
+    prices.stream().map(ClosingText::offer).forEach(lines::add);
+    if (prices.stream().anyMatch(ClosingPrice::hasPreviousPriceCents)) {
+      lines.add(
+          "`./rialto ranking --final --accept previous` takes the previous closing's prices,"
+              + " converted for splits. They are right if the market stayed closed until the close");
+    }
+    lines.add("`./rialto ranking --final --accept later` takes the later prices");
+    lines.add("`./rialto ranking --final --price SYMBOL=PRICE` decides one stock");
+    return lines;
+  }
+
+  private static String offer(ClosingPrice price) {
+    return "  "
+        + price.getSymbol()
+        + ": previous "
+        + (price.hasPreviousPriceCents()
+            ? dated(price.getPreviousPriceCents(), price.getPreviousPriceTimeMillis())
+            : "none")
+        + ", later "
+        + dated(price.getPriceCents(), price.getPriceTimeMillis());
+  }
+
+  private static String dated(long cents, long millis) {
+    return Money.format(cents) + " (" + Moments.dayAndDateTime(millis) + ")";
+  }
+
+  private String advice(ClosingPrice price) {
     String symbol = price.getSymbol();
     String word = symbol.matches("[A-Z0-9.]+") ? symbol : "'" + symbol + "'";
+    Halt halt = halts.getOrDefault(symbol, Halt.getDefaultInstance());
+    if (isHalted(price) && halt.getReason().equals("move")) {
+      // The moved price may be a new share's, while the accounts still hold old ones.
+      return symbol
+          + " is halted, because it "
+          + GroupText.cause(halt)
+          + ". If it was split, an administrator runs `./rialto split "
+          + word
+          + " NEW:OLD`; if the move was real, `./rialto resume "
+          + word
+          + "`";
+    }
     String trouble =
         switch (price.getProblem()) {
           case "SYMBOL_HALTED" ->
@@ -59,6 +118,10 @@ record ClosingText(Rules rules, long nowMillis) {
                   + "`, enters a split with `./rialto split "
                   + word
                   + " NEW:OLD`, or";
+          case "OLDER_THAN_FILL" ->
+              "has filled an order at a newer price than this one of "
+                  + Moments.dayAndDateTime(price.getPriceTimeMillis())
+                  + ". An administrator";
           case "SPLIT" -> "has no price since its split. Unless one comes, an administrator";
           case "" ->
               "is still not fetched; check the price source. Unless it answers, an administrator";

@@ -6,21 +6,25 @@ import io.rialto.client.sdk.TradingClient;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.GetClosingRequest;
+import io.rialto.proto.calls.Halt;
+import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.ListHaltsRequest;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
-import io.rialto.proto.calls.SetClosingPriceRequest;
-import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Decides prices for the final closing, and waits for its ranking. The closing needs no waiter. */
+/** Waits for the final ranking, up to one deadline. The closing needs no waiter. */
 final class FinalRanking {
   private static final long POLL_MILLIS_MIN = 50;
   private static final long POLL_MILLIS_MAX = 3_000;
@@ -28,91 +32,80 @@ final class FinalRanking {
 
   private final TradingClient trading;
   private final Consumer<String> progress;
+  private final long waitNanosMax;
+  private final long begunNanos = System.nanoTime();
+  private long pauseMillis = POLL_MILLIS_MIN;
 
   /** The lines of the previous poll, which are not printed again. */
   private Set<String> shown = Set.of();
 
-  FinalRanking(TradingClient trading, Consumer<String> progress) {
+  FinalRanking(TradingClient trading, Consumer<String> progress, long waitNanosMax) {
     this.trading = trading;
     this.progress = progress;
+    this.waitNanosMax = waitNanosMax;
   }
 
-  /** Returns the first failure. A price that the closing has already is not sent again. */
-  Optional<Reply> decide(String user, List<SetClosingPriceRequest> decisions) {
-    CallResult<ClosingPage> closing = newestClosing(false);
-    if (!closing.isDone() && !isAbsent(closing)) {
-      return Optional.of(closing.reply());
-    }
-    ClosingPage page = closing.body().orElse(ClosingPage.getDefaultInstance());
-    for (SetClosingPriceRequest decision : decisions) {
-      Optional<Long> settledCents = settledCents(page, decision.getSymbol());
-      if (!settledCents.equals(Optional.of(decision.getPriceCents()))) {
-        Reply reply = trading.setClosingPrice(user, decision).join().reply();
-        if (reply.getCode() != ResultCode.OK) {
-          String instead =
-              settledCents
-                  .filter(cents -> reply.getCode() == ResultCode.RULE_FAILED)
-                  .map(cents -> "; " + countsAt(decision.getSymbol(), cents))
-                  .orElse("");
-          return Optional.of(reply.toBuilder().setMessage(reply.getMessage() + instead).build());
-        }
-      }
-      progress.accept(countsAt(decision.getSymbol(), decision.getPriceCents()));
-    }
-    return Optional.empty();
+  CallResult<RankingPage> await() {
+    return await(waiting -> false);
   }
 
-  private static String countsAt(String symbol, long cents) {
-    return symbol + " counts at " + Money.format(cents);
-  }
-
-  private static Optional<Long> settledCents(ClosingPage page, String symbol) {
-    return page.getPricesList().stream()
-        .filter(price -> page.getClosing().getFinal() && price.getSymbol().equals(symbol))
-        .filter(price -> !price.getStatus().equals("waiting"))
-        .map(ClosingPrice::getPriceCents)
-        .findFirst();
-  }
-
-  /** Once the cluster has answered, an outage does not end the wait. */
-  CallResult<RankingPage> await(long waitNanosMax) {
-    long begunNanos = System.nanoTime();
-    long pauseMillis = POLL_MILLIS_MIN;
+  /**
+   * Once the cluster has answered, an outage does not end the wait.
+   *
+   * @param decide sees the prices that are waiting, and says whether it has decided some
+   */
+  CallResult<RankingPage> await(Predicate<ClosingPage> decide) {
     CallResult<RankingPage> result = trading.finalRanking().join();
-    if (!isPending(result)) {
+    if (!isPending(result.reply())) {
       return result;
     }
-    while (isPending(result) || isOutage(result)) {
-      if (isPending(result)) {
-        describe().ifPresent(this::show);
+    while (isPending(result.reply()) || isOutage(result)) {
+      if (isPending(result.reply())) {
+        describe(decide).ifPresent(this::show);
       } else {
         show(List.of("still waiting, although the cluster does not answer"));
       }
-      long leftNanos = waitNanosMax - (System.nanoTime() - begunNanos);
-      if (leftNanos <= 0) {
-        return new CallResult<>(
-            result.reply().toBuilder()
-                .setCode(ResultCode.UNAVAILABLE)
-                .setMessage("there was no final ranking by the deadline")
-                .build(),
-            Optional.empty());
+      if (!pause()) {
+        return failure(timedOut(result.reply()));
       }
-      LockSupport.parkNanos(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(pauseMillis)));
-      pauseMillis = Math.min(2 * pauseMillis, POLL_MILLIS_MAX);
       result = trading.finalRanking().join();
+    }
+    if (result.reply().getCode() == ResultCode.NOT_LOGGED_IN) {
+      progress.accept(
+          "the login ended during the wait, which does not affect the closing: run"
+              + " `./rialto login USER --remember`, and then this command again");
     }
     return result;
   }
 
-  private static boolean isPending(CallResult<RankingPage> result) {
-    return result.reply().getReason().equals("NOT_FINAL_YET");
+  /** Waits before the next attempt; false if the deadline has passed. */
+  boolean pause() {
+    long leftNanos = waitNanosMax - (System.nanoTime() - begunNanos);
+    LockSupport.parkNanos(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(pauseMillis)));
+    pauseMillis = Math.min(2 * pauseMillis, POLL_MILLIS_MAX);
+    return leftNanos > 0;
+  }
+
+  static Reply timedOut(Reply last) {
+    return last.toBuilder()
+        .setCode(ResultCode.UNAVAILABLE)
+        .setMessage("there was no final ranking by the deadline")
+        .build();
+  }
+
+  static CallResult<RankingPage> failure(Reply reply) {
+    return new CallResult<>(reply, Optional.empty());
+  }
+
+  static boolean isPending(Reply reply) {
+    return reply.getCode() == ResultCode.RULE_FAILED && reply.getReason().equals("NOT_FINAL_YET");
   }
 
   private static boolean isOutage(CallResult<RankingPage> result) {
     return result.kind() == CommandResult.Kind.RETRY;
   }
 
-  private static boolean isAbsent(CallResult<ClosingPage> result) {
+  static boolean isAbsent(CallResult<ClosingPage> result) {
     return result.reply().getReason().equals("NO_SUCH_CLOSING");
   }
 
@@ -122,7 +115,7 @@ final class FinalRanking {
   }
 
   /** Empty if a read fails; the next read of the ranking meets the same cause if it lasts. */
-  private Optional<List<String>> describe() {
+  private Optional<List<String>> describe(Predicate<ClosingPage> decide) {
     CallResult<Rules> rules = trading.rules().join();
     if (!rules.isDone()) {
       return Optional.empty();
@@ -131,15 +124,35 @@ final class FinalRanking {
     if (!closing.isDone() && !isAbsent(closing)) {
       return Optional.empty();
     }
+    ClosingPage page = closing.body().orElse(ClosingPage.getDefaultInstance());
+    if (decide.test(page)) {
+      return Optional.empty();
+    }
     // Log time lags while the cluster is idle.
     long nowMillis = Math.max(rules.reply().getLogTimeMillis(), System.currentTimeMillis());
-    return Optional.of(
-        new ClosingText(rules.orElseThrow(), nowMillis)
-            .progress(closing.body().orElse(ClosingPage.getDefaultInstance())));
+    return halts(page)
+        .map(halts -> new ClosingText(rules.orElseThrow(), halts, nowMillis).progress(page));
+  }
+
+  /** By symbol. They are read only if the closing waits for one. */
+  private Optional<Map<String, Halt>> halts(ClosingPage closing) {
+    Map<String, Halt> halts = new HashMap<>();
+    ListHaltsRequest.Builder request = ListHaltsRequest.newBuilder().setLimit(PAGE_PRICES);
+    boolean hasMore = closing.getPricesList().stream().anyMatch(ClosingText::isHalted);
+    while (hasMore) {
+      CallResult<HaltPage> page = trading.halts(request.build()).join();
+      if (!page.isDone()) {
+        return Optional.empty();
+      }
+      page.orElseThrow().getHaltsList().forEach(halt -> halts.put(halt.getSymbol(), halt));
+      request.setAfter(page.orElseThrow().getNext());
+      hasMore = !request.getAfter().isEmpty();
+    }
+    return Optional.of(halts);
   }
 
   /** With all pages of its prices. */
-  private CallResult<ClosingPage> newestClosing(boolean onlyWaiting) {
+  CallResult<ClosingPage> newestClosing(boolean onlyWaiting) {
     GetClosingRequest.Builder request =
         GetClosingRequest.newBuilder().setWaiting(onlyWaiting).setLimit(PAGE_PRICES);
     List<ClosingPrice> prices = new ArrayList<>();

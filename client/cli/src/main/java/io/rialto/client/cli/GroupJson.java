@@ -49,7 +49,10 @@ public final class GroupJson {
             .put("total", page.getTotal())
             .put("priceSource", text(page.getPriceSource()))
             .put("previousClosingTime", time(page.getPreviousClosingMillis()))
+            .put("baselineClosingTime", time(page.getBaselineClosingMillis()))
+            .put("priceTime", time(page.getPriceTimeMillis()))
             .put("warningsTotal", page.getWarningsTotal());
+    page.getLeftOutList().forEach(json.putArray("leftOut")::add);
     json.setAll(list("warnings", page.getWarningsList(), GroupJson::of));
     return json.set("closing", page.hasClosing() ? of(page.getClosing()) : null);
   }
@@ -67,11 +70,17 @@ public final class GroupJson {
         .put("status", price.getStatus())
         .put("price", money(price.hasPriceCents(), price.getPriceCents()))
         .put("priceTime", time(price.getPriceTimeMillis()))
-        .put("problem", text(price.getProblem()));
+        .put("problem", text(price.getProblem()))
+        .put("doubt", text(price.getDoubt()))
+        .put("previousPrice", money(price.hasPreviousPriceCents(), price.getPreviousPriceCents()))
+        .put("previousPriceTime", time(price.getPreviousPriceTimeMillis()));
   }
 
   public static ObjectNode of(ValueHistory history) {
-    return list("values", history.getValuesList(), GroupJson::of);
+    ObjectNode json = list("values", history.getValuesList(), GroupJson::of);
+    return history.hasFinalPortfolio()
+        ? json.set("finalPortfolio", of(history.getFinalPortfolio()))
+        : json;
   }
 
   public static ObjectNode of(HaltReply reply) {
@@ -128,7 +137,16 @@ public final class GroupJson {
         .put("profitChange", money(account.hasProfitChangeCents(), account.getProfitChangeCents()))
         .put(
             "returnChangePercent",
-            account.hasReturnChangePpm() ? percent(account.getReturnChangePpm()) : null);
+            account.hasReturnChangePpm() ? percent(account.getReturnChangePpm()) : null)
+        .put("baselineRank", unlessZero(account.getBaselineRank()))
+        .put(
+            "baselineProfitChange",
+            money(account.hasBaselineProfitChangeCents(), account.getBaselineProfitChangeCents()))
+        .put(
+            "baselineReturnChangePercent",
+            account.hasBaselineReturnChangePpm()
+                ? percent(account.getBaselineReturnChangePpm())
+                : null);
   }
 
   private static ObjectNode of(PriceWarning warning) {
@@ -136,10 +154,11 @@ public final class GroupJson {
         .put("symbol", warning.getSymbol())
         .put("reason", warning.getReason())
         .put("price", money(warning.hasPriceCents(), warning.getPriceCents()))
-        .put("priceTime", time(warning.getPriceTimeMillis()));
+        .put("priceTime", time(warning.getPriceTimeMillis()))
+        .put("marketClosed", warning.getMarketClosed());
   }
 
-  private static ObjectNode of(Closing closing) {
+  public static ObjectNode of(Closing closing) {
     return object()
         .put("number", closing.getNumber())
         .put("time", closing.getTimeMillis())
@@ -152,7 +171,11 @@ public final class GroupJson {
         .put("valuedAt", time(closing.getValuedMillis()))
         .put("accounts", closing.getAccounts())
         .put("unrankedAccounts", closing.getUnrankedAccounts())
-        .put("priceSource", text(closing.getPriceSource()));
+        .put("priceSource", text(closing.getPriceSource()))
+        .put("roundMillis", unlessZero(closing.getRoundMillis()))
+        .put("holdingsStored", closing.getHoldingsStored())
+        .put("corrections", closing.getCorrections())
+        .put("correctedAt", time(closing.getCorrectedMillis()));
   }
 
   private static ObjectNode of(ClosingValue value) {

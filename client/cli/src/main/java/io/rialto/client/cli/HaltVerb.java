@@ -39,7 +39,9 @@ abstract class HaltVerb extends CallVerb {
       return withCaller(
           client,
           caller ->
-              showHalt(client.trading().halt(auditName(caller), symbol).join(), " is halted: "));
+              showHalt(
+                  client.trading().halt(auditName(caller), HumanInput.symbol(symbol)).join(),
+                  " is halted: "));
     }
   }
 
@@ -55,7 +57,7 @@ abstract class HaltVerb extends CallVerb {
           client,
           caller ->
               showHalt(
-                  client.trading().resume(auditName(caller), symbol).join(),
+                  client.trading().resume(auditName(caller), HumanInput.symbol(symbol)).join(),
                   " trades again; the halt's reason: "));
     }
   }

@@ -6,8 +6,6 @@ import io.rialto.proto.calls.ListOrdersRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.PlaceOrderRequest;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -77,7 +75,7 @@ final class OrdersVerb {
           PlaceOrderRequest.newBuilder()
               .setClientId(clientId().orElseThrow())
               .setSide(side)
-              .setSymbol(symbol)
+              .setSymbol(HumanInput.symbol(symbol))
               .setShares(shares)
               .setType("market");
       if (limitCents != 0) {
@@ -95,13 +93,8 @@ final class OrdersVerb {
     private long expiresMillis() {
       String rule =
           "--expires must be a time after 1970 with its zone, such as 2030-01-31T21:00:00Z";
-      try {
-        long millis = OffsetDateTime.parse(expires).toInstant().toEpochMilli();
-        require(millis > 0, rule);
-        return millis;
-      } catch (DateTimeException | ArithmeticException fault) {
-        throw new ParameterException(spec.commandLine(), rule, fault);
-      }
+      return HumanInput.millis(expires)
+          .orElseThrow(() -> new ParameterException(spec.commandLine(), rule));
     }
   }
 

@@ -17,7 +17,7 @@ final class PriceVerb extends CallVerb {
   @Override
   int run(RialtoClient client) {
     return show(
-        client.trading().latestQuote(symbol).join(),
+        client.trading().latestQuote(HumanInput.symbol(symbol)).join(),
         (object, quote) -> object.setAll(ResourceJson.of(quote)),
         CallText::quote);
   }

@@ -32,7 +32,11 @@ public final class RankingCsv {
           "profitChange",
           "returnChangePercent",
           "closing",
-          "priceWarnings");
+          "priceWarnings",
+          "correctedAt",
+          "baselineRank",
+          "baselineProfitChange",
+          "baselineReturnChangePercent");
 
   /** The first line, with its end. */
   public static final String HEADER = Csv.header(COLUMNS);
@@ -54,6 +58,7 @@ public final class RankingCsv {
             .put("user", text(account.getPortfolio().getUser()))
             .put("priceTime", time(account.getPortfolio().getPriceTimeMillis()))
             .put("priceSource", text(page.getPriceSource()))
+            .put("correctedAt", time(page.getClosing().getCorrectedMillis()))
             .put("logIndex", page.getLogIndex())
             .put("logTime", time(page.getTimeMillis()));
     if (page.hasClosing()) {

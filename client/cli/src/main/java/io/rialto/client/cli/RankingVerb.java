@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.shape.SymbolSpelling;
@@ -36,37 +37,75 @@ final class RankingVerb extends CallVerb {
       paramLabel = "SYMBOL=PRICE",
       converter = Decision.class,
       description =
-          "With --final: decide a price that the closing cannot get, such as FB=190.00. Can be"
-              + " repeated. Requires the administrator role.")
+          "With --final: decide or replace a final price, such as FB=190.00. Can be repeated."
+              + " This and the next three options require the administrator role.")
   private List<SetClosingPriceRequest> decisions = new ArrayList<>();
+
+  @Option(
+      names = "--accept",
+      paramLabel = "previous|later",
+      description =
+          "With --final: for the stocks that have only a price from well after the close, take"
+              + " the previous closing's prices, or those later ones.")
+  private String accept;
+
+  @Option(
+      names = "--leave-out",
+      paramLabel = "USER",
+      description = "With --final: remove a user from the final ranking. Can be repeated.")
+  private List<String> leaveOut = new ArrayList<>();
+
+  @Option(
+      names = "--put-back",
+      paramLabel = "USER",
+      description = "With --final: rank a user who is left out. Can be repeated.")
+  private List<String> putBack = new ArrayList<>();
 
   @Override
   int run(RialtoClient client) {
     require(!(csv && json), "--csv and --json exclude each other");
-    require(isFinal || decisions.isEmpty(), "--price needs --final");
-    require(
-        decisions.stream().map(SetClosingPriceRequest::getSymbol).distinct().count()
-            == decisions.size(),
-        "--price names a stock twice");
+    CorrectRankingRequest correction = correction();
     if (!isFinal) {
       return print(client.trading().ranking().join());
     }
-    FinalRanking ranking = new FinalRanking(client.trading(), this::complain);
-    if (decisions.isEmpty()) {
-      return await(ranking);
+    FinalRanking ranking =
+        new FinalRanking(
+            client.trading(),
+            this::complain,
+            isGiven("--deadline") ? deadline().toNanos() : Long.MAX_VALUE);
+    if (correction.getSerializedSize() == 0) {
+      return print(ranking.await());
     }
     return withCaller(
         client,
         caller ->
-            ranking
-                .decide(auditName(caller), decisions)
-                .map(this::fail)
-                .orElseGet(() -> await(ranking)));
+            print(
+                new RankingCorrection(client.trading(), ranking, auditName(caller), this::complain)
+                    .apply(correction)));
   }
 
-  private int await(FinalRanking ranking) {
-    boolean isLimited = spec.commandLine().getParseResult().hasMatchedOption("--deadline");
-    return print(ranking.await(isLimited ? deadline().toNanos() : Long.MAX_VALUE));
+  private CorrectRankingRequest correction() {
+    for (String option : List.of("--price", "--accept", "--leave-out", "--put-back")) {
+      require(isFinal || !isGiven(option), option + " needs --final");
+    }
+    require(
+        decisions.stream().map(SetClosingPriceRequest::getSymbol).distinct().count()
+            == decisions.size(),
+        "--price names a stock twice");
+    require(
+        accept == null
+            || List.of(RankingCorrection.PREVIOUS, RankingCorrection.LATER).contains(accept),
+        "--accept must be previous or later");
+    return CorrectRankingRequest.newBuilder()
+        .addAllPrices(decisions)
+        .setAccept(accept == null ? "" : accept)
+        .addAllLeaveOut(leaveOut)
+        .addAllPutBack(putBack)
+        .build();
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   private int print(CallResult<RankingPage> result) {
@@ -95,8 +134,8 @@ final class RankingVerb extends CallVerb {
       out.print(RankingCsv.row(ranking, place));
     }
     out.flush();
-    ValueText.unranked(ranking).ifPresent(this::complain);
-    ValueText.warnings(ranking).ifPresent(this::warn);
+    ValueText.notes(ranking).forEach(this::complain);
+    ValueText.doubts(ranking).forEach(this::warn);
   }
 
   /** Reads {@code SYMBOL=PRICE}. A symbol can contain an equals sign. */
@@ -108,7 +147,7 @@ final class RankingVerb extends CallVerb {
         throw new TypeConversionException("must be SYMBOL=PRICE, such as FB=190.00");
       }
       return SetClosingPriceRequest.newBuilder()
-          .setSymbol(SymbolSpelling.canonical(text.substring(0, sign)))
+          .setSymbol(SymbolSpelling.canonical(HumanInput.symbol(text.substring(0, sign))))
           .setPriceCents(new CentsOrZero().convert(text.substring(sign + 1)))
           .build();
     }

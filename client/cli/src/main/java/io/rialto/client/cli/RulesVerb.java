@@ -7,8 +7,8 @@ import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.shape.DurationText;
-import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -130,7 +130,9 @@ final class RulesVerb {
     @Option(
         names = "--daily-closing",
         paramLabel = "TIME|off",
-        description = "When all accounts are valued each day, such as 17:00-05:00 or 22:00Z.")
+        description =
+            "When all accounts are valued each day, such as 17:00-05:00 or 22:00Z. A time such"
+                + " as 16:30 or 4:30PM gets this host's current offset from UTC.")
     private String dailyClosing;
 
     private SetRulesRequest request() {
@@ -149,8 +151,17 @@ final class RulesVerb {
       Optional.ofNullable(closesMillis).ifPresent(request::setClosesMillis);
       Optional.ofNullable(dailyClosing)
           .map(time -> time.equals("none") ? "off" : filter("--daily-closing", time))
+          .map(time -> HumanInput.timeOfDay(time) + (isDailyClosingLocal() ? localOffset() : ""))
           .ifPresent(request::setDailyClosing);
       return request.build();
+    }
+
+    private boolean isDailyClosingLocal() {
+      return dailyClosing != null && HumanInput.timeOfDay(dailyClosing).matches("\\d\\d:\\d\\d");
+    }
+
+    private static String localOffset() {
+      return OffsetDateTime.now(ZoneId.systemDefault()).getOffset().getId();
     }
 
     @Override
@@ -187,6 +198,14 @@ final class RulesVerb {
                     + " quote, and pending buys and sells can no longer be committed"
                 : "nothing is canceled: open next-price orders keep their terms");
       }
+      if (isDailyClosingLocal()) {
+        complain(
+            "the daily closing is at "
+                + request().getDailyClosing()
+                + ", with the current offset of this host's time zone, "
+                + ZoneId.systemDefault()
+                + ". It does not follow daylight saving time");
+      }
       if (startingCashCents != null && startingCashCents != before.getStartingCashCents()) {
         complain("an existing account gets the starting cash only by ./rialto reset USER");
       }
@@ -219,15 +238,7 @@ final class RulesVerb {
       if (text.equals("none")) {
         return 0L;
       }
-      try {
-        long millis = OffsetDateTime.parse(text).toInstant().toEpochMilli();
-        if (millis <= 0) {
-          throw new TypeConversionException(RULE);
-        }
-        return millis;
-      } catch (DateTimeException | ArithmeticException malformed) {
-        throw new TypeConversionException(RULE);
-      }
+      return HumanInput.millis(text).orElseThrow(() -> new TypeConversionException(RULE));
     }
   }
 

@@ -88,7 +88,7 @@ public final class Subcommands {
           section("This installation", reserved("train"), reserved("completion")));
 
   private static final Set<String> CALLS_WITHOUT_SUBCOMMAND =
-      Set.of("get-closing", "set-closing-price", "list-values", "list-holdings");
+      Set.of("get-closing", "set-closing-price", "correct-ranking", "list-values", "list-holdings");
 
   private Subcommands() {}
 

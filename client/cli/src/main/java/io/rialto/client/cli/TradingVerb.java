@@ -263,7 +263,7 @@ final class TradingVerb implements Callable<Integer> {
   private void set(Command.Builder command, Field field, String value) {
     switch (field) {
       case USER -> command.setUser(value);
-      case SYMBOL -> command.setSymbol(value);
+      case SYMBOL -> command.setSymbol(HumanInput.symbol(value));
       case AMOUNT, PRICE -> command.setAmountCents(cents(value));
     }
   }

@@ -17,6 +17,12 @@ import java.util.Optional;
 /** Portfolios and rankings for people, with the age of their prices at {@code nowMillis}. */
 record ValueText(long nowMillis) {
   private static final String UNKNOWN = "unknown";
+  private static final Map<String, String> MEANINGS =
+      Map.of(
+          "unconfirmed",
+          "the fetches stopped before the feed had reached the close, so a newer price may exist",
+          "split",
+          "the price is from before the split was entered; check that it is that of a new share");
 
   /** Log time alone would make an idle cluster's prices look new. */
   static ValueText at(long logTimeMillis) {
@@ -68,6 +74,11 @@ record ValueText(long nowMillis) {
   }
 
   List<String> ranking(RankingPage ranking) {
+    // Nodes of 0.3.0 send neither field.
+    boolean knowsBaseline =
+        ranking.getBaselineClosingMillis() != 0 || ranking.getPriceTimeMillis() != 0;
+    long sinceMillis =
+        knowsBaseline ? ranking.getBaselineClosingMillis() : ranking.getPreviousClosingMillis();
     List<String> lines = new ArrayList<>();
     lines.add(
         (ranking.getClosing().getFinal() ? "final ranking, log index " : "log index ")
@@ -87,25 +98,74 @@ record ValueText(long nowMillis) {
                 "price age",
                 "change",
                 "previous rank"),
-            ranking.getAccountsList().stream().map(this::cells).toList(),
+            ranking.getAccountsList().stream().map(each -> cells(each, knowsBaseline)).toList(),
             2));
-    if (ranking.getPreviousClosingMillis() != 0) {
+    if (sinceMillis != 0) {
+      lines.add("change: of the return, since the closing of " + Moments.dateTime(sinceMillis));
+    }
+    lines.addAll(notes(ranking));
+    lines.addAll(doubts(ranking));
+    return lines;
+  }
+
+  /** What a reader should know, but need not check. */
+  static List<String> notes(RankingPage ranking) {
+    List<String> lines = new ArrayList<>();
+    if (ranking.getWarningsList().stream().anyMatch(PriceWarning::getMarketClosed)) {
+      lines.add("prices at " + Moments.dayAndMinute(ranking.getPriceTimeMillis()));
+    }
+    long corrections = ranking.getClosing().getCorrections();
+    if (corrections > 0) {
       lines.add(
-          "change: of the return, since the closing of "
-              + Moments.dateTime(ranking.getPreviousClosingMillis()));
+          "corrected by an administrator "
+              + (corrections == 1 ? "at " : corrections + " times, last at ")
+              + Moments.dateTime(ranking.getClosing().getCorrectedMillis()));
+    }
+    if (ranking.getLeftOutCount() > 0) {
+      lines.add("left out: " + String.join(" ", ranking.getLeftOutList()));
     }
     unranked(ranking).ifPresent(lines::add);
-    warnings(ranking).ifPresent(lines::add);
+    return lines;
+  }
+
+  /** The warnings and what they mean. A closed market is none. */
+  static List<String> doubts(RankingPage ranking) {
+    List<PriceWarning> doubts =
+        ranking.getWarningsList().stream().filter(each -> !each.getMarketClosed()).toList();
+    List<String> lines = new ArrayList<>();
+    warnings(ranking, doubts).ifPresent(lines::add);
+    doubts.stream()
+        .map(PriceWarning::getReason)
+        .distinct()
+        .filter(MEANINGS::containsKey)
+        .forEach(reason -> lines.add(reason + ": " + MEANINGS.get(reason)));
+    if (ranking.getClosing().getFinal() && ranking.getClosing().getHoldingsStored()) {
+      doubts.stream()
+          .filter(each -> each.hasPriceCents() && !each.getReason().equals("decided"))
+          .map(
+              each ->
+                  each.getSymbol()
+                      + " counts at "
+                      + Money.format(each.getPriceCents())
+                      + " of "
+                      + Moments.dayAndDateTime(each.getPriceTimeMillis())
+                      + "; if that is wrong, an administrator replaces it with --price")
+          .forEach(lines::add);
+    }
     return lines;
   }
 
   /** Counts and names the held stocks whose price is in doubt; empty if the page names none. */
   static Optional<String> warnings(RankingPage ranking) {
-    if (ranking.getWarningsCount() == 0) {
+    return warnings(ranking, ranking.getWarningsList());
+  }
+
+  private static Optional<String> warnings(RankingPage ranking, List<PriceWarning> named) {
+    if (named.isEmpty()) {
       return Optional.empty();
     }
     Map<String, List<String>> byReason = new LinkedHashMap<>();
-    for (PriceWarning warning : ranking.getWarningsList()) {
+    for (PriceWarning warning : named) {
       byReason
           .computeIfAbsent(warning.getReason(), reason -> new ArrayList<>())
           .add(warning.getSymbol());
@@ -122,7 +182,7 @@ record ValueText(long nowMillis) {
   }
 
   /** Why some accounts have no rank; empty if all have one. */
-  static Optional<String> unranked(RankingPage ranking) {
+  private static Optional<String> unranked(RankingPage ranking) {
     return ranking.getAccountsList().stream()
         .filter(account -> account.getRank() == 0)
         .findFirst()
@@ -133,7 +193,12 @@ record ValueText(long nowMillis) {
                     + " has no known deposits, or a position without a price, as after a split");
   }
 
-  private List<String> cells(RankedAccount ranked) {
+  private List<String> cells(RankedAccount ranked, boolean knowsBaseline) {
+    boolean hasChange =
+        knowsBaseline ? ranked.hasBaselineReturnChangePpm() : ranked.hasReturnChangePpm();
+    long changePpm =
+        knowsBaseline ? ranked.getBaselineReturnChangePpm() : ranked.getReturnChangePpm();
+    long earlierRank = knowsBaseline ? ranked.getBaselineRank() : ranked.getPreviousRank();
     Portfolio account = ranked.getPortfolio();
     return List.of(
         ranked.getRank() == 0 ? "-" : Long.toString(ranked.getRank()),
@@ -143,8 +208,8 @@ record ValueText(long nowMillis) {
         signed(account.hasProfitCents(), account.getProfitCents()),
         money(account.hasNetDepositsCents(), account.getNetDepositsCents()),
         age(account.getPriceTimeMillis()),
-        ranked.hasReturnChangePpm() ? percent(ranked.getReturnChangePpm()) : "",
-        ranked.getPreviousRank() == 0 ? "" : Long.toString(ranked.getPreviousRank()));
+        hasChange ? percent(changePpm) : "",
+        earlierRank == 0 ? "" : Long.toString(earlierRank));
   }
 
   private List<String> cells(Position position) {

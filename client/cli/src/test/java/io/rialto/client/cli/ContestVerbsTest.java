@@ -4,24 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.client.scripted.ScriptedCalls;
-import io.rialto.client.sdk.ClientOptions;
-import io.rialto.client.sdk.RialtoClient;
-import io.rialto.client.sdk.VirtualClient;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.HoldingPage;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -124,11 +125,14 @@ class ContestVerbsTest {
     "0, '', 1, in 10m",
     "700000, '', 1, source delay ends",
     "700000, SYMBOL_HALTED, 2, rialto resume FB",
+    "950000, OLDER_THAN_FILL, 2, filled an order at a newer price",
     "1200000, '', 1, 1 of 9",
     "1200001, '', 2, still not fetched"
   })
   void progressNamesAStockOnceItNeedsHelp(long nowMillis, String problem, int lines, String last) {
-    assertThat(new ClosingText(RULES, nowMillis).progress(closing("waiting", problem).build()))
+    assertThat(
+            new ClosingText(RULES, Map.of(), nowMillis)
+                .progress(closing("waiting", problem).build()))
         .hasSize(lines)
         .last()
         .asString()
@@ -136,25 +140,117 @@ class ContestVerbsTest {
   }
 
   @Test
-  void aPriceIsDecidedOnceAndAnotherOneIsNotSwallowed() {
-    node.answer(closing("waiting", "UNKNOWN_SYMBOL"));
-    node.answer(closing("decided", ""));
-    node.answer(closing("decided", ""));
-    node.replies.add(Reply.getDefaultInstance());
-    node.replies.add(Reply.newBuilder().setCode(ResultCode.RULE_FAILED).build());
+  void theWaitShowsBothSetsAndOffersNoPriceForAMove() {
+    ClosingPage.Builder page = closing("waiting", "SYMBOL_HALTED");
+    page.addPricesBuilder()
+        .setSymbol("KO")
+        .setProblem("AFTER_CLOSE")
+        .setPriceCents(61_00)
+        .setPriceTimeMillis(900_000)
+        .setPreviousPriceCents(60_00)
+        .setPreviousPriceTimeMillis(1_000);
+    HaltPage.Builder halts = HaltPage.newBuilder();
+    halts
+        .addHaltsBuilder()
+        .setSymbol("FB")
+        .setReason("move")
+        .setFromPriceCents(380_00)
+        .setToPriceCents(190_00);
+    node.reject("NOT_FINAL_YET", RankingPage.newBuilder());
+    node.answer(RULES.toBuilder());
+    node.answer(page);
+    node.answer(halts);
+    node.answers.add(QueryReply.newBuilder().setCode(ResultCode.NOT_LOGGED_IN).build());
 
-    assertThat(decide("FB=190.00")).isEmpty();
-    assertThat(decide("fb=190")).isEmpty();
-    assertThat(node.requests).hasSize(1);
-    assertThat(decide("FB=0").orElseThrow().getMessage()).contains("FB counts at 190.00");
+    assertThat(run("ranking --final").error())
+        .contains("from 380.00 to 190.00", "split FB", "resume FB")
+        .doesNotContain("--price FB")
+        .containsSubsequence(
+            "KO: previous 60.00", Moments.dateTime(1_000), "later 61.00", Moments.dateTime(900_000))
+        .contains("--accept previous", "--accept later", "login USER --remember");
   }
 
-  private Optional<Reply> decide(String option) {
-    try (RialtoClient client =
-        VirtualClient.connect(ClientOptions.of(List.of(node.endpoint())), node)) {
-      return new FinalRanking(client.trading(), line -> {})
-          .decide("root", List.of(new RankingVerb.Decision().convert(option)));
-    }
+  @Test
+  void anEveningsRankingShowsTheDaysChangeAndNoWarning() {
+    RankingPage.Builder page =
+        RankingPage.newBuilder()
+            .setPriceTimeMillis(9_000)
+            .setBaselineClosingMillis(1_000)
+            .setWarningsTotal(1);
+    page.addWarningsBuilder().setSymbol("KO").setReason("stale").setMarketClosed(true);
+    page.addAccountsBuilder()
+        .setRank(1)
+        .setReturnChangePpm(0)
+        .setBaselineRank(3)
+        .setBaselineReturnChangePpm(70);
+
+    assertThat(String.join("\n", new ValueText(0).ranking(page.build())))
+        .contains("+0.0070%", "closing of " + Moments.dateTime(1_000))
+        .containsPattern("prices at (Wed|Thu) \\d\\d:\\d\\d$")
+        .doesNotContain("doubt");
+    assertThat(RankingCsv.rows(page.build()))
+        .contains(",0.0000,", "1 stale (KO)")
+        .endsWith(",3,,0.0070\r\n");
+  }
+
+  @Test
+  void aCorrectedRankingSaysSoInEveryFormat() {
+    RankingPage.Builder page = RankingPage.newBuilder().addLeftOut("bob");
+    page.getClosingBuilder()
+        .setFinal(true)
+        .setHoldingsStored(true)
+        .setCorrections(1)
+        .setCorrectedMillis(5_000);
+    page.addWarningsBuilder().setSymbol("KO").setReason("unconfirmed").setPriceCents(60_00);
+    page.addAccountsBuilder().setRank(1);
+
+    assertThat(String.join("\n", new ValueText(0).ranking(page.build())))
+        .contains(
+            "corrected",
+            Moments.dateTime(5_000),
+            "left out: bob",
+            "fetches stopped",
+            "KO counts at 60.00");
+    assertThat(RankingCsv.rows(page.build())).contains(",1970-01-01T00:00:05Z,");
+    assertThat(GroupJson.of(page.build()).toString())
+        .contains("\"correctedAt\":5000", "\"leftOut\":[\"bob\"]");
+  }
+
+  @Test
+  void aDailyClosingWithoutAnOffsetGetsTheHosts() throws IOException {
+    node.answer(Rules.newBuilder());
+    node.replies.add(Reply.getDefaultInstance());
+    String daily = "16:30" + OffsetDateTime.now(ZoneId.systemDefault()).getOffset();
+
+    CommandLineRun run =
+        CommandLineRun.onVirtualTime(
+            node, "rules", "set", "--daily-closing=4:30 PM", "--closes=1970-01-01 00:05-04:00");
+
+    assertThat(run.error()).contains(daily);
+    assertThat(SetRulesRequest.parseFrom(node.requests.get(0).getCommand().getCall().getBody()))
+        .isEqualTo(
+            SetRulesRequest.newBuilder()
+                .setDailyClosing(daily)
+                .setClosesMillis(14_700_000)
+                .build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "price $KO",
+    "quote ann $KO",
+    "orders place ann buy $KO 1",
+    "halt $KO",
+    "resume $KO",
+    "split $KO 2:1",
+    "settle $KO 1"
+  })
+  void aSymbolLosesItsDollarSign(String line) {
+    node.reject("NO_QUOTE", Rules.newBuilder());
+    node.replies.add(Reply.newBuilder().setCode(ResultCode.RULE_FAILED).build());
+
+    assertThat(run(line).exitCode()).isEqualTo(ExitCodes.REJECTED);
+    assertThat(node.requests + " " + node.queries).contains("KO").doesNotContain("$KO");
   }
 
   @ParameterizedTest
@@ -165,6 +261,8 @@ class ContestVerbsTest {
     "ranking --price FB=1, needs --final",
     "ranking --final --price FB, FB=190.00",
     "ranking --final --price BRK-B=1 --price BRK.B=2, twice",
+    "ranking --put-back bob, needs --final",
+    "ranking --final --accept=, previous or later",
     "portfolio, USER",
     "portfolio ann --csv, --all --csv",
     "orders export --json, CSV"

@@ -91,8 +91,8 @@ class GroupVerbsTest {
         .containsPattern("- +ann( +unknown){4}\nno rank: ");
     assertThat(RankingCsv.rows(page.build()).lines())
         .containsExactly(
-            "1,\"bob\",-0.0050,0.00,,0.00,,,,,1970-01-01T00:00:01Z,\"finnhub\",7,,,,,,",
-            ",\"ann\",,,,0.00,,,,,,\"finnhub\",7,,,,,,");
+            "1,\"bob\",-0.0050,0.00,,0.00,,,,,1970-01-01T00:00:01Z,\"finnhub\",7,,,,,,,,,,",
+            ",\"ann\",,,,0.00,,,,,,\"finnhub\",7,,,,,,,,,,");
     assertThat(GroupJson.of(page.build()).findValuesAsText("value"))
         .containsExactly("0.00", "null");
   }

@@ -13,12 +13,14 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.ClosingValue;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.GetRulesRequest;
 import io.rialto.proto.calls.HoldingPage;
 import io.rialto.proto.calls.ListHoldingsRequest;
 import io.rialto.proto.calls.ListValuesRequest;
+import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
@@ -109,13 +111,15 @@ class ContestRoutesTest {
         ClosingPage.newBuilder().addPrices(ClosingPrice.newBuilder().setProblem("SPLIT")));
     answer(
         ListValuesRequest.newBuilder().setUser("ann"),
-        ValueHistory.newBuilder().addValues(ClosingValue.newBuilder().setClosing(3)));
+        ValueHistory.newBuilder()
+            .setFinalPortfolio(Portfolio.getDefaultInstance())
+            .addValues(ClosingValue.newBuilder().setClosing(3)));
 
     assertThat(read("ranking?closing=3&limit=5"))
         .contains("\"profitChange\":\"-0.05\"", "\"price\":\"0.00\"");
     assertThat(read("ranking?final=yes")).contains("true or false");
     assertThat(read("closing?waiting=true&limit=5")).contains("SPLIT");
-    assertThat(read("values?user=ann")).contains("\"closing\":3");
+    assertThat(read("values?user=ann")).contains("\"closing\":3", "finalPortfolio");
     assertThat(
             SPECIFICATION
                 .check(send("POST", "api/v1/closing/prices", "{'symbol':'FB','price':'0'}"))
@@ -127,6 +131,30 @@ class ContestRoutesTest {
   }
 
   @Test
+  void aCorrectionIsOneCommandAndIsReadStrictly() throws Exception {
+    String route = "api/v1/ranking/corrections";
+    for (String body :
+        List.of(
+            "{'leaveOut':'bob'}",
+            "{'putBack':[1]}",
+            "{'prices':['FB']}",
+            "{'prices':[{'symbol':'FB'}]}",
+            "{'leftOut':[]}")) {
+      assertThat(send("POST", route, body).statusCode()).as(body).isEqualTo(400);
+    }
+    String body =
+        "{'prices':[{'symbol':'$FB','price':'0'}],'accept':'later','leaveOut':['a'],'putBack':['b']}";
+    CorrectRankingRequest.Builder expected =
+        CorrectRankingRequest.newBuilder().setAccept("later").addLeaveOut("a").addPutBack("b");
+    expected.addPricesBuilder().setSymbol("FB").setPriceCents(0);
+
+    assertThat(SPECIFICATION.check(send("POST", route, body)).body()).contains("correctedAt");
+    assertThat(node.requests)
+        .map(sent -> sent.getCommand().getCall().getBody())
+        .containsExactly(expected.build().toByteString());
+  }
+
+  @Test
   void aNullRemovesATimeAndIsNotSentIfThereIsNone() throws Exception {
     answer(GetRulesRequest.newBuilder(), Rules.newBuilder().setClosesMillis(5));
 
@@ -135,6 +163,12 @@ class ContestRoutesTest {
     assertThat(patch("{'opens':'1970-01-01T00:00-01:00','closes':'now'}"))
         .isEqualTo(
             SetRulesRequest.newBuilder().setOpensMillis(3_600_000).setClosesMillis(-1).build());
+    assertThat(patch("{'opens':'1970-01-01 00:00-01:00','dailyClosing':'4:30 PM -04:00'}"))
+        .isEqualTo(
+            SetRulesRequest.newBuilder()
+                .setOpensMillis(3_600_000)
+                .setDailyClosing("16:30-04:00")
+                .build());
     assertThat(send("PATCH", "api/v1/rules", "{'closes':'2030-01-01T10:00'}").body())
         .contains("such as 2030");
   }

@@ -4,6 +4,9 @@ import com.google.protobuf.Message;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
@@ -46,7 +49,14 @@ public final class ScriptedCalls extends TradingGrpc.TradingImplBase implements 
 
   @Override
   public List<ServerServiceDefinition> services() {
-    return List.of(bindService());
+    return List.of(bindService(), new WithoutAuthentication().bindService());
+  }
+
+  private static final class WithoutAuthentication extends AccessGrpc.AccessImplBase {
+    @Override
+    public void whoAmI(WhoAmIRequest request, StreamObserver<WhoAmIReply> response) {
+      send(WhoAmIReply.getDefaultInstance(), response);
+    }
   }
 
   @Override

@@ -326,7 +326,8 @@ final class RetryingCall<Q, R> {
     slot.trouble = trouble;
     if (isOver()
         || isForTheCallerToWait(note)
-        || FormatRefusal.needsFormat8(note.code(), note.message())) {
+        || FormatRefusal.needsFormat8(note.code(), note.message())
+        || FormatRefusal.needsFormat9(note.code(), note.message())) {
       giveUp();
       return;
     }

@@ -7,8 +7,10 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.GetClosingRequest;
@@ -282,6 +284,16 @@ public final class TradingClient {
   public CompletableFuture<CallResult<ClosingPrice>> setClosingPrice(
       String user, SetClosingPriceRequest request) {
     return commandOnce(user, request, ClosingPrice.parser(), price -> price);
+  }
+
+  /**
+   * Sets final prices and changes who is ranked, all or nothing; for administrators. {@code user}
+   * is as for {@link #setRules}. Without storage format 9 it ends at once as a retry, and a node of
+   * 0.3.0 rejects it.
+   */
+  public CompletableFuture<CallResult<Closing>> correctRanking(
+      String user, CorrectRankingRequest request) {
+    return commandOnce(user, request, Closing.parser(), closing -> closing);
   }
 
   /** One page of the halted symbols, in alphabetical order. */

@@ -160,27 +160,24 @@ public final class Api implements AutoCloseable {
   private Map<String, Request.Handler> group() {
     GroupOperations all = new GroupOperations(cluster, budget);
     GroupOperations reads = new GroupOperations(reading, budget);
-    return Map.of(
-        V1 + "rules",
-        route(Map.of(HttpMethod.GET, reads::readRules, HttpMethod.PATCH, all::changeRules)),
-        V1 + "portfolio",
-        route(HttpMethod.GET, reads::readPortfolio),
-        V1 + "ranking",
-        route(HttpMethod.GET, reads::readRanking),
-        V1 + "ranking.csv",
-        download(this::rankingFile),
-        V1 + "closing",
-        route(HttpMethod.GET, reads::readClosing),
-        V1 + "closing/prices",
-        route(HttpMethod.POST, all::decidePrice),
-        V1 + "values",
-        route(HttpMethod.GET, reads::listValues),
-        V1 + "halts",
-        route(Map.of(HttpMethod.GET, reads::listHalts, HttpMethod.POST, all::halt)),
-        V1 + "halts/*",
-        route(HttpMethod.DELETE, all::resume),
-        V1 + "actions",
-        route(Map.of(HttpMethod.GET, reads::listActions, HttpMethod.POST, all::beginAction)));
+    return Map.ofEntries(
+        Map.entry(
+            V1 + "rules",
+            route(Map.of(HttpMethod.GET, reads::readRules, HttpMethod.PATCH, all::changeRules))),
+        Map.entry(V1 + "portfolio", route(HttpMethod.GET, reads::readPortfolio)),
+        Map.entry(V1 + "ranking", route(HttpMethod.GET, reads::readRanking)),
+        Map.entry(V1 + "ranking.csv", download(this::rankingFile)),
+        Map.entry(V1 + "ranking/corrections", route(HttpMethod.POST, all::correctRanking)),
+        Map.entry(V1 + "closing", route(HttpMethod.GET, reads::readClosing)),
+        Map.entry(V1 + "closing/prices", route(HttpMethod.POST, all::decidePrice)),
+        Map.entry(V1 + "values", route(HttpMethod.GET, reads::listValues)),
+        Map.entry(
+            V1 + "halts",
+            route(Map.of(HttpMethod.GET, reads::listHalts, HttpMethod.POST, all::halt))),
+        Map.entry(V1 + "halts/*", route(HttpMethod.DELETE, all::resume)),
+        Map.entry(
+            V1 + "actions",
+            route(Map.of(HttpMethod.GET, reads::listActions, HttpMethod.POST, all::beginAction))));
   }
 
   private CsvDownload rankingFile(ApiRequest request, Response response) {

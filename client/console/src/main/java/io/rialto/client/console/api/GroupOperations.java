@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
 import io.rialto.client.cli.GroupJson;
+import io.rialto.client.cli.HumanInput;
 import io.rialto.client.cli.ResourceJson;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.CommandResult;
@@ -13,8 +14,10 @@ import io.rialto.client.sdk.GatewayClient;
 import io.rialto.client.sdk.TradingClient;
 import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetRankingRequest;
@@ -111,7 +114,8 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
                   ? TradingClient.CLOSES_NOW
                   : bound(body, name));
       case "dailyClosing" ->
-          change.setDailyClosing(body.json().hasNonNull(name) ? body.text(name) : "off");
+          change.setDailyClosing(
+              body.json().hasNonNull(name) ? HumanInput.timeOfDay(body.text(name)) : "off");
       default ->
           throw new IllegalArgumentException(
               "the field " + name + " is unknown; GET /rules shows all of them");
@@ -170,17 +174,38 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
   }
 
   CompletableFuture<JsonAnswer> decidePrice(ApiRequest request) {
-    JsonBody body = body(request, "symbol", "price").require("symbol", "price");
     return commandOnce(
         request,
-        SetClosingPriceRequest.newBuilder()
-            .setSymbol(body.text("symbol"))
-            .setPriceCents(body.centsOrZero("price"))
-            .build(),
+        closingPrice(body(request, "symbol", "price")),
         reply ->
             JsonNodeFactory.instance
                 .objectNode()
                 .set("closingPrice", GroupJson.of(ClosingPrice.parseFrom(reply))));
+  }
+
+  private static SetClosingPriceRequest closingPrice(JsonBody body) {
+    body.only(List.of("symbol", "price")).require("symbol", "price");
+    return SetClosingPriceRequest.newBuilder()
+        .setSymbol(body.symbol())
+        .setPriceCents(body.centsOrZero("price"))
+        .build();
+  }
+
+  CompletableFuture<JsonAnswer> correctRanking(ApiRequest request) {
+    JsonBody body = body(request, "prices", "accept", "leaveOut", "putBack");
+    return commandOnce(
+        request,
+        CorrectRankingRequest.newBuilder()
+            .addAllPrices(
+                body.objects("prices").stream().map(GroupOperations::closingPrice).toList())
+            .setAccept(body.text("accept"))
+            .addAllLeaveOut(body.texts("leaveOut"))
+            .addAllPutBack(body.texts("putBack"))
+            .build(),
+        reply ->
+            JsonNodeFactory.instance
+                .objectNode()
+                .set("closing", GroupJson.of(Closing.parseFrom(reply))));
   }
 
   CompletableFuture<JsonAnswer> listValues(ApiRequest request) {
@@ -211,13 +236,13 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
   }
 
   CompletableFuture<JsonAnswer> halt(ApiRequest request) {
-    String symbol = body(request, "symbol").require("symbol").text("symbol");
+    String symbol = body(request, "symbol").require("symbol").symbol();
     return commandOnce(request, HaltSymbolRequest.newBuilder().setSymbol(symbol).build(), HALT);
   }
 
   CompletableFuture<JsonAnswer> resume(ApiRequest request) {
     request.parameters();
-    String symbol = ResourceOperations.lastSegment(request);
+    String symbol = HumanInput.symbol(ResourceOperations.lastSegment(request));
     return commandOnce(request, ResumeSymbolRequest.newBuilder().setSymbol(symbol).build(), HALT);
   }
 
@@ -249,7 +274,7 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
         .require("symbol", "newShares", "oldShares");
     return SplitSymbolRequest.newBuilder()
         .setClientId(body.text("clientId"))
-        .setSymbol(body.text("symbol"))
+        .setSymbol(body.symbol())
         .setNewShares(body.int32("newShares"))
         .setOldShares(body.int32("oldShares"))
         .setPriceCents(body.cents("price"))
@@ -260,7 +285,7 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
     body.only(List.of("clientId", "type", "symbol", "price")).require("symbol", "price");
     return SettleSymbolRequest.newBuilder()
         .setClientId(body.text("clientId"))
-        .setSymbol(body.text("symbol"))
+        .setSymbol(body.symbol())
         .setPriceCents(body.centsOrZero("price"))
         .build();
   }

@@ -9,16 +9,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.rialto.client.cli.HumanInput;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A JSON object, read strictly: a misspelt or repeated {@code order} must not commit another one.
@@ -89,15 +90,31 @@ record JsonBody(ObjectNode json) {
     String rule =
         name
             + " must be a number of milliseconds, or a time after 1970 such as 2030-01-31T16:00:00Z";
-    try {
-      long millis = OffsetDateTime.parse(text(name)).toInstant().toEpochMilli();
-      if (millis <= 0) {
-        throw new IllegalArgumentException(rule);
-      }
-      return millis;
-    } catch (DateTimeException | ArithmeticException malformed) {
-      throw new IllegalArgumentException(rule, malformed);
+    return HumanInput.millis(text(name)).orElseThrow(() -> new IllegalArgumentException(rule));
+  }
+
+  String symbol() {
+    return HumanInput.symbol(text("symbol"));
+  }
+
+  List<String> texts(String name) {
+    return elements(name, JsonNode::isTextual, "strings").stream().map(JsonNode::asText).toList();
+  }
+
+  List<JsonBody> objects(String name) {
+    return elements(name, JsonNode::isObject, "objects").stream()
+        .map(element -> new JsonBody((ObjectNode) element))
+        .toList();
+  }
+
+  /** None if the array is absent. */
+  private List<JsonNode> elements(String name, Predicate<JsonNode> fits, String kind) {
+    List<JsonNode> elements = new ArrayList<>();
+    json.path(name).forEach(elements::add);
+    if (json.has(name) && !(json.get(name).isArray() && elements.stream().allMatch(fits))) {
+      throw new IllegalArgumentException(name + " must be an array of " + kind);
     }
+    return elements;
   }
 
   /** Empty if it is absent. */
@@ -147,7 +164,7 @@ record JsonBody(ObjectNode json) {
     return Command.newBuilder()
         .setKind(kind(text("command")))
         .setUser(text("user"))
-        .setSymbol(text("symbol"))
+        .setSymbol(symbol())
         .setFilename(text("filename"))
         .setAmountCents(cents("amount"))
         .setLimitCents(cents("limit"))

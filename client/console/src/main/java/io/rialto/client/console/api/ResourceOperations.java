@@ -3,6 +3,7 @@ package io.rialto.client.console.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.rialto.client.cli.HumanInput;
 import io.rialto.client.cli.ResourceJson;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.CommandResult;
@@ -47,7 +48,7 @@ final class ResourceOperations {
     PlaceOrderRequest order =
         PlaceOrderRequest.newBuilder()
             .setClientId(body.text("clientId"))
-            .setSymbol(body.text("symbol"))
+            .setSymbol(body.symbol())
             .setSide(body.text("side"))
             .setShares(body.count("shares"))
             .setType(body.text("type"))
@@ -170,7 +171,7 @@ final class ResourceOperations {
   CompletableFuture<JsonAnswer> readQuote(ApiRequest request) {
     return new TypedCalls(cluster, request)
         .query(
-            GetQuoteRequest.newBuilder().setSymbol(lastSegment(request)).build(),
+            GetQuoteRequest.newBuilder().setSymbol(HumanInput.symbol(lastSegment(request))).build(),
             ApiRequest.consistency(request.parameters("consistency")),
             body -> ResourceJson.of(QuoteReply.parseFrom(body)));
   }

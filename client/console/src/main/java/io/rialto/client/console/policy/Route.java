@@ -62,7 +62,7 @@ public enum Route {
       512),
   API_GROUP(
       "/api/v1/portfolio /api/v1/ranking /api/v1/halts /api/v1/halts/* /api/v1/actions"
-          + " /api/v1/closing /api/v1/closing/prices /api/v1/values",
+          + " /api/v1/closing /api/v1/closing/prices /api/v1/values /api/v1/ranking/corrections",
       Caller.NODE_DECIDES,
       CALL_BYTES_MAX,
       256,

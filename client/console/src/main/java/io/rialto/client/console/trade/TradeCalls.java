@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.cli.HumanInput;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -95,7 +96,8 @@ public final class TradeCalls {
         question.token(),
         client -> {
           ArrayNode prices = JsonNodeFactory.instance.arrayNode();
-          for (LatestQuote quote : client.priceHistory(question.text("symbol"))) {
+          for (LatestQuote quote :
+              client.priceHistory(HumanInput.symbol(question.text("symbol")))) {
             prices
                 .addArray()
                 .add(quote.getQuoteTimeMillis())
@@ -125,7 +127,7 @@ public final class TradeCalls {
         Command.newBuilder()
             .setKind(CommandKind.valueOf(question.text("command")))
             .setUser(question.text("user"))
-            .setSymbol(question.text("symbol"))
+            .setSymbol(HumanInput.symbol(question.text("symbol")))
             .setFilename(question.text("filename"));
     String limit = question.text("limit");
     command

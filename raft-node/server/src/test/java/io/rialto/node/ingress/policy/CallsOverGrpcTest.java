@@ -14,6 +14,7 @@ import io.rialto.node.ingress.TestStream;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.Role;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListValuesRequest;
@@ -188,6 +189,10 @@ class CallsOverGrpcTest {
     }
   }
 
+  private static Command correction(String user) {
+    return Commands.call(user, CorrectRankingRequest.newBuilder().addLeaveOut("bob").build());
+  }
+
   /** In the log, such a command would halt a member of 0.2.0, or make it diverge. */
   @Test
   void formatSevenRefusesWhatConcernsClosings() {
@@ -213,6 +218,8 @@ class CallsOverGrpcTest {
                   ListValuesRequest.newBuilder().setUser("ann").build()))
           .map(request -> query(existing.channel, request))
           .allMatch(reply -> FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage()));
+      assertThat(existing.execute(correction("ann")))
+          .matches(reply -> FormatRefusal.needsFormat9(reply.getCodeValue(), reply.getMessage()));
       assertThat(existing.machine.log()).flatMap(LogEntry::getOperationsList).hasSize(1);
     }
   }
