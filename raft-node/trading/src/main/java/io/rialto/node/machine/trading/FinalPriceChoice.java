@@ -113,13 +113,15 @@ record FinalPriceChoice(Listings listings, Settings settings, long closeMillis, 
       return stock;
     }
     ClosingStock next = inNewShares(stock, ratio, expectedCents);
-    if (!stock.haltReason().equals(Halts.MOVE)) {
+    // A split ends the halt on a move, also if that has replaced an administrator's.
+    if (stock.haltReason().isEmpty()
+        || !stock.underHaltIn(listings).haltReason().equals(Halts.MOVE)) {
       return next;
     }
     // The split explains the move, so this price is beyond doubt if it needs no conversion.
-    return resumed(
-        (next.price().getPriceCents() == stock.price().getPriceCents() ? stock : next)
-            .underHalt(""));
+    boolean isOfNewShare =
+        stock.haltReason().equals(Halts.MOVE) && next.best().equals(stock.best());
+    return resumed((isOfNewShare ? stock : next).underHalt(""));
   }
 
   @Override

@@ -1,13 +1,14 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The prices of the closing before the final one, converted for the splits since. One thread. */
 final class PreviousPrices {
@@ -19,8 +20,10 @@ final class PreviousPrices {
   /** Null if there is none. */
   private final Closing previous;
 
-  /** Newest first; null until a stock needs them. */
-  private List<Action> actions;
+  /** The splits and settlements since, by stock and newest first; null until they are needed. */
+  private Map<String, List<Action>> actions;
+
+  private int actionsRead;
 
   PreviousPrices(ClosingRows rows, Closing closing) {
     this.rows = rows;
@@ -28,52 +31,50 @@ final class PreviousPrices {
   }
 
   Optional<Listing.Price> of(ClosingStock stock) {
-    Optional<Listing.Price> price =
-        Optional.ofNullable(previous)
-            .flatMap(closing -> rows.stock(closing, stock.symbol()))
-            .flatMap(ClosingStock::best);
-    return price.isEmpty()
-            || new Listings(rows.state()).of(stock.symbol()).cutMillis()
-                < previous.getValuedMillis()
-        ? price
-        : converted(stock.symbol(), price.get());
+    return Optional.ofNullable(previous)
+        .flatMap(closing -> rows.stock(closing, stock.symbol()))
+        .flatMap(ClosingStock::best)
+        .flatMap(price -> converted(stock.symbol(), price));
   }
 
   private Optional<Listing.Price> converted(String stock, Listing.Price price) {
-    if (!readAllActions()) {
+    if (actions == null) {
+      actions = new TreeMap<>();
+      ReceiptFolder.ofActions(rows.state())
+          .newestFirst("", receipt -> read(ReceiptFolder.actionIn(receipt)));
+    }
+    List<Action> since = actions.getOrDefault(stock, List.of());
+    // Neither tells alone: a rewind backdates the listing, and receipts expire.
+    if (new Listings(rows.state()).of(stock).cutMillis() >= previous.getValuedMillis()
+        && (since.isEmpty() || mayLackActions())) {
       return Optional.empty();
     }
     long cents = price.cents();
-    for (int place = actions.size() - 1; place >= 0; place--) {
-      Action action = actions.get(place);
-      if (action.getReason().isEmpty()
-          && SymbolSpelling.canonical(action.getSymbol()).equals(stock)) {
-        if (!action.getType().equals(Actions.SPLIT)) {
-          return Optional.empty();
-        }
-        cents = SplitRatio.of(action).converted(cents);
+    for (int place = since.size() - 1; place >= 0; place--) {
+      if (!since.get(place).getType().equals(Actions.SPLIT)) {
+        return Optional.empty();
       }
+      cents = SplitRatio.of(since.get(place)).converted(cents);
     }
     return Optional.of(new Listing.Price(cents, price.timeMillis()));
   }
 
-  /** False if some since the previous closing may be missing, as when their receipts expired. */
-  private boolean readAllActions() {
-    StateReader state = rows.state();
-    if (actions == null) {
-      actions = new ArrayList<>();
-      ReceiptFolder.ofActions(state)
-          .newestFirst(
-              "",
-              receipt -> {
-                Action action = ReceiptFolder.actionIn(receipt);
-                return LogPosition.ofOwnId(action.getId()).index() > previous.getLogIndex()
-                    && actions.add(action)
-                    && actions.size() < ACTIONS_READ_MAX;
-              });
+  /** Returns whether to read the next older one. */
+  private boolean read(Action action) {
+    if (LogPosition.ofOwnId(action.getId()).index() <= previous.getLogIndex()) {
+      return false;
     }
-    long ageMillis = AppliedMark.read(state).logTimeMillis() - previous.getValuedMillis();
-    return actions.size() < ACTIONS_READ_MAX
-        && ageMillis < Settings.in(state).getClientIdRetentionMillis();
+    if (action.getReason().isEmpty()) {
+      actions
+          .computeIfAbsent(SymbolSpelling.canonical(action.getSymbol()), stock -> new ArrayList<>())
+          .add(action);
+    }
+    return ++actionsRead < ACTIONS_READ_MAX;
+  }
+
+  private boolean mayLackActions() {
+    long ageMillis = AppliedMark.read(rows.state()).logTimeMillis() - previous.getValuedMillis();
+    return actionsRead == ACTIONS_READ_MAX
+        || ageMillis >= Settings.in(rows.state()).getClientIdRetentionMillis();
   }
 }

@@ -7,11 +7,13 @@ import static io.rialto.node.machine.trading.GroupFloor.warnings;
 import static io.rialto.node.machine.trading.Settings.DAY_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.ResetAccountRequest;
@@ -145,6 +147,28 @@ class FinalRankingTest {
     fetch(31, reported, -120);
     assertThat(price().getPriceCents()).isEqualTo(counted);
     assertThat(warnings(result())).containsExactly("X split");
+  }
+
+  @Test
+  void aSplitEndsTheWaitAlsoIfTheHaltBeganAsAnAdministrators() {
+    upgrade();
+    group.call("root", HaltSymbolRequest.newBuilder().setSymbol("X"));
+    fetch(31, 101_00, 0);
+    group.quote("X", 50_00);
+    group.act(group.split("X", 2, 1));
+    assertThat(values()).startsWith("ann 10100.00");
+    assertThat(warnings(result())).containsExactly("X split");
+  }
+
+  @Test
+  void thePreviousPriceIsConvertedForASplitThatARewindHasBackdated() {
+    upgrade();
+    closeDay(2, 104_00);
+    group.act(group.split("X", 2, 1));
+    floor.later(-10 * MINUTE);
+    group.apply(0, new LogClock.RewindRequest());
+    fetch(1_000, 55_00, 1_000);
+    assertThat(price().getPreviousPriceCents()).isEqualTo(52_00);
   }
 
   @Test
