@@ -2,7 +2,6 @@ package io.rialto.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -35,7 +34,7 @@ class CallsAgreeWithTheNaiveModelTest {
     Set<String> met = new TreeSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
       try {
-        run(new Random(seed), seed % 4 == 1, seed % 12 < 8 ? 7 : Chassis.NEWEST_FORM, met);
+        run(new Random(seed), seed % 4 == 1, 7 + seed % 12 / 4, met);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }
@@ -43,7 +42,8 @@ class CallsAgreeWithTheNaiveModelTest {
 
     for (String type : TestCallRules.TRADING.calls().commands()) {
       // Only ContestsAgreeWithTheNaiveModelTest has closings that need a price.
-      String usual = type.endsWith(".SetClosingPriceRequest") ? " RULE_FAILED" : " OK";
+      String usual =
+          type.matches(".*(SetClosingPrice|CorrectRanking)Request") ? " RULE_FAILED" : " OK";
       assertThat(met)
           .as("what the samples in NaiveCalls have reached")
           .contains(

@@ -41,10 +41,13 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
         : compare(model.all.get(model.all.size() - 1), 0);
   }
 
-  void checkAll(String user) {
+  void checkAll() {
+    model.all.forEach(closing -> compare(closing, closing.number));
+  }
+
+  void checkValues(String user) {
     ValueHistory.Builder history = ValueHistory.newBuilder();
     for (NaiveClosing closing : model.all) {
-      compare(closing, closing.number);
       if (closing.isStored()) {
         closing.values.stream()
             .filter(value -> value.getUser().equals(user))
@@ -56,6 +59,11 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
                         .setTimeMillis(closing.time)
                         .setFinal(closing.isFinal)
                         .setPortfolio(value));
+        if (closing.isFinal
+            && closing.header.getHoldingsStored()
+            && closing.accounts.containsKey(user)) {
+          history.setFinalPortfolio(closing.withPositions(closing.accounts.get(user)));
+        }
       }
     }
     check(
@@ -68,7 +76,7 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
     ClosingPage page =
         queries.ask(
             GetClosingRequest.newBuilder().setNumber(askedNumber).build(), ClosingPage.parser());
-    Closing.Builder header = page.getClosing().toBuilder().clearPriceSource();
+    Closing.Builder header = page.getClosing().toBuilder();
     check("prices of " + closing.number, closing.shownPrices(), page.getPricesList());
     check(
         "closing",
@@ -84,12 +92,8 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
               RankingPage.parser());
       check(
           "ranking of " + closing.number,
-          NaivePortfolio.ranking(closing.values, model.valuesBefore(closing.number)),
-          ranking.getAccountsList());
-      check(
-          "warnings of " + closing.number,
-          NaiveWarnings.ofClosing(closing.header(), closing.shownPrices()),
-          ranking.getWarningsList());
+          NaiveRanking.stored(closing, model),
+          NaiveRanking.modelled(ranking));
     }
     return page;
   }

@@ -83,7 +83,7 @@ final class NaiveAccount {
     copy.costs.putAll(costs);
     copy.unknownCosts.addAll(unknownCosts);
     copy.gains.addAll(gains);
-    copy.deposits = deposits;
+    copy.deposits = deposits == null ? null : new ArrayList<>(deposits);
     copy.tracksCosts = tracksCosts;
     shareMovements.forEach(
         (symbol, moved) -> copy.shareMovements.put(symbol, new ArrayList<>(moved)));

@@ -119,13 +119,23 @@ final class NaiveActions {
         expected);
   }
 
+  /** A stock's splits and settlements after a log index, oldest first. */
+  List<Action> since(long index, String stock) {
+    return all.stream()
+        .map(each -> each.begun)
+        .filter(each -> canonical(each.getSymbol()).equals(stock))
+        .filter(each -> Long.parseLong(each.getId().split("-", -1)[1]) > index)
+        .toList();
+  }
+
+  /** Without any fields if there is none. */
+  Action last(String stock) {
+    return since(0, stock).stream().reduce(Action.getDefaultInstance(), (earlier, later) -> later);
+  }
+
   private boolean repeats(SplitSymbolRequest split, long now) {
     String stock = canonical(split.getSymbol());
-    Action last =
-        all.stream()
-            .map(each -> each.begun)
-            .filter(each -> canonical(each.getSymbol()).equals(stock))
-            .reduce(Action.getDefaultInstance(), (earlier, later) -> later);
+    Action last = last(stock);
     return last.getType().equals("split")
         && last.getNewShares() * split.getOldShares() == split.getNewShares() * last.getOldShares()
         && now - rules.quotes().cuts.get(stock) < Duration.ofDays(1).toMillis();

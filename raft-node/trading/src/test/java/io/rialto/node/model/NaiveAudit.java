@@ -25,8 +25,10 @@ final class NaiveAudit {
   /** Stands for every message: its words are not the trading rules', only that there is one. */
   static final String SOME_MESSAGE = "(some message)";
 
-  /** The symbols that were bought, until a closing takes note of them. */
+  /** The symbols that were bought and sold, until a closing takes note of them. */
   final List<String> bought = new ArrayList<>();
+
+  final List<String> sold = new ArrayList<>();
 
   private final long now;
   private final String server;

@@ -13,6 +13,7 @@ import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Permission;
@@ -98,6 +99,10 @@ record NaiveCalls(
               SetClosingPriceRequest.getDefaultInstance(),
               RandomCalls::closingPrice,
               (call, request) -> call.rules.closings.decide(request)),
+          administrators(
+              CorrectRankingRequest.getDefaultInstance(),
+              RandomCalls::correction,
+              (call, request) -> call.rules.closings.correct(request)),
           new Model<>(
               TopUpRequest.getDefaultInstance(),
               Permission.OWNER,
@@ -119,7 +124,8 @@ record NaiveCalls(
           ResumeSymbolRequest.class,
           SplitSymbolRequest.class,
           SettleSymbolRequest.class,
-          SetClosingPriceRequest.class);
+          SetClosingPriceRequest.class,
+          CorrectRankingRequest.class);
 
   NaiveAccount account() {
     return rules.accounts.get(user);

@@ -2,6 +2,8 @@ package io.rialto.node.model;
 
 import static io.rialto.proto.shape.SymbolSpelling.canonical;
 
+import io.rialto.node.model.NaiveHalts.Price;
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.Portfolio;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,13 +37,20 @@ final class NaiveClosing {
   /** By name; null while it is pricing. */
   List<Portfolio> values;
 
+  /** Copies of those that are ranked or can be put back, as they were at its log index. */
+  final Map<String, NaiveAccount> accounts = new TreeMap<>();
+
+  /** The accounts that were opened in time, as corrected since. */
+  final Set<String> entrants;
+
+  /** How long a round of fetches takes; 0 unless it began as the final one in storage format 9. */
+  long round;
+
+  final Closing.Builder header = Closing.newBuilder();
   private final NaiveRules rules;
-  private final Closing.Builder header = Closing.newBuilder();
   private final List<Pass> passes = new ArrayList<>(List.of(Pass.FIND_STOCKS));
 
-  /** The accounts that were opened in time. */
-  private final Set<String> entrants;
-
+  private long lastFirstFetch;
   private String lastUser = "";
   private int left;
 
@@ -53,7 +63,25 @@ final class NaiveClosing {
     entrants = new TreeSet<>(rules.accounts.keySet());
     if (isFinal) {
       passes.add(Pass.END_ORDERS);
+      round = rules.isFormatNine ? turn() : 0;
     }
+  }
+
+  private long turn() {
+    return Math.min(rules.group.settings.getPriceIntervalMillis(), Duration.ofHours(1).toMillis())
+        + 10_000;
+  }
+
+  /** The round grows by the wait for a stock's first turn, unless that was an outage. */
+  void firstFetch(long millis) {
+    if (millis > lastFirstFetch) {
+      round += millis - lastFirstFetch > turn() ? 0 : millis - lastFirstFetch;
+      lastFirstFetch = millis;
+    }
+  }
+
+  boolean hasFoundStocks() {
+    return !passes.contains(Pass.FIND_STOCKS);
   }
 
   long delayEnd() {
@@ -71,6 +99,7 @@ final class NaiveClosing {
         .setNumber(number)
         .setTimeMillis(time)
         .setFinal(isFinal)
+        .setRoundMillis(round)
         .setStatus(values == null ? "pricing" : afterPricing)
         .setSymbols(prices.size())
         .setWaitingSymbols(waiting().size())
@@ -78,17 +107,65 @@ final class NaiveClosing {
   }
 
   List<ClosingPrice> shownPrices() {
-    return prices.values().stream().map(NaiveClosingPrice::shown).toList();
+    return prices.values().stream().map(this::shown).toList();
   }
 
-  void add(String symbol) {
-    prices.computeIfAbsent(canonical(symbol), stock -> new NaiveClosingPrice(rules, this, stock));
+  private ClosingPrice shown(NaiveClosingPrice price) {
+    ClosingPrice.Builder shown = price.shown().toBuilder();
+    if (round > 0 && price.isWaiting()) {
+      previousPrice(price.stock)
+          .ifPresent(
+              offer ->
+                  shown
+                      .setPreviousPriceCents(offer.cents())
+                      .setPreviousPriceTimeMillis(offer.millis()));
+    }
+    return shown.build();
+  }
+
+  Optional<Price> price(String symbol) {
+    return Optional.ofNullable(prices.get(canonical(symbol))).flatMap(NaiveClosingPrice::price);
+  }
+
+  Optional<Price> previousPrice(String stock) {
+    return rules.closings.storedBefore(number).stream()
+        .findFirst()
+        .flatMap(previous -> previous.inTodaysShares(stock));
+  }
+
+  private Optional<Price> inTodaysShares(String stock) {
+    List<Action> actions = rules.actions.since(header.getLogIndex(), stock);
+    boolean isForgotten =
+        rules.now() - header.getValuedMillis() >= rules.group.settings.getClientIdRetentionMillis();
+    if (isCutSince(stock) && (isForgotten || actions.isEmpty())) {
+      return Optional.empty();
+    }
+    Optional<Price> price = price(stock);
+    for (Action action : actions) {
+      price =
+          action.getType().equals("split") ? price.map(old -> old.after(action)) : Optional.empty();
+    }
+    return price;
+  }
+
+  /** Whether the stock was split or settled in the millisecond of the valuation, or later. */
+  boolean isCutSince(String stock) {
+    return !rules.quotes().counts(stock, header.getValuedMillis());
+  }
+
+  void add(String symbol, boolean isHeldAtFirst) {
+    prices.computeIfAbsent(
+        canonical(symbol),
+        stock ->
+            round > 0
+                ? new NaiveFinalPrice(rules, this, stock, isHeldAtFirst)
+                : new NaiveClosingPrice(rules, this, stock));
   }
 
   boolean isDue() {
     long now = rules.now();
     if (passes.isEmpty()) {
-      return !isFinal && !waiting().isEmpty() && now > delayEnd() + PATIENCE_MILLIS;
+      return overdue().isPresent();
     }
     return passes.get(0) != Pass.END_ORDERS
         || now > delayEnd()
@@ -100,7 +177,7 @@ final class NaiveClosing {
     left = steps;
     while (left > 0 && isDue()) {
       if (passes.isEmpty()) {
-        waiting().get(0).makeDo();
+        overdue().orElseThrow().makeDo();
         left--;
       } else {
         pass(audit);
@@ -123,7 +200,7 @@ final class NaiveClosing {
         return;
       }
       if (passes.get(0) == Pass.FIND_STOCKS) {
-        account.heldSymbols().forEach(this::add);
+        account.heldSymbols().forEach(symbol -> add(symbol, true));
         left -= (account.heldSymbols().size() + account.claimCount()) / 20;
       }
       left--;
@@ -152,18 +229,34 @@ final class NaiveClosing {
       entrants.addAll(rules.accounts.keySet());
     }
     if (isSettled && passes.isEmpty() && waiting().isEmpty() && rules.now() > delayEnd()) {
-      header.setLogIndex(index).setValuedMillis(rules.now());
-      values = entrants.stream().map(this::value).toList();
+      header
+          .setLogIndex(index)
+          .setValuedMillis(rules.now())
+          .setPriceSource(rules.quotes().source())
+          .setHoldingsStored(isFinal && rules.isFormatNine);
+      for (String user : header.getHoldingsStored() ? rules.accounts.keySet() : entrants) {
+        accounts.put(user, rules.accounts.get(user).copy());
+      }
+      valueAll();
       passes.add(Pass.VALUE);
     }
   }
 
-  private Portfolio value(String user) {
-    return NaivePortfolio.of(
-            rules.accounts.get(user), rules.halts, symbol -> prices.get(canonical(symbol)).price())
-        .toBuilder()
-        .clearPositions()
-        .build();
+  void valueAll() {
+    values = entrants.stream().map(accounts::get).map(this::value).toList();
+  }
+
+  Portfolio value(NaiveAccount account) {
+    return withPositions(account).toBuilder().clearPositions().build();
+  }
+
+  /** It shows no halts. */
+  Portfolio withPositions(NaiveAccount account) {
+    return NaivePortfolio.of(account, new NaiveHalts(rules), this::price);
+  }
+
+  private Optional<NaiveClosingPrice> overdue() {
+    return prices.values().stream().filter(NaiveClosingPrice::isOverdue).findFirst();
   }
 
   private List<NaiveClosingPrice> waiting() {

@@ -1,25 +1,27 @@
 package io.rialto.node.model;
 
 import io.rialto.node.model.NaiveHalts.Price;
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ClosingPrice;
 import java.util.Optional;
 
 /**
  * One stock of one closing: "Which price counts" and "A stock that cannot be priced" of
- * docs/concepts/closings.md.
+ * docs/concepts/closings.md, for a daily closing and for a final one of storage format 8.
  */
-final class NaiveClosingPrice {
-  private final NaiveRules rules;
-  private final NaiveClosing closing;
-  private final String stock;
-  private String status = "waiting";
-  private String problem = "";
+sealed class NaiveClosingPrice permits NaiveFinalPrice {
+  final NaiveRules rules;
+  final NaiveClosing closing;
+  final String stock;
+  String status = "waiting";
+  String problem = "";
+  String doubt = "";
 
   /** The best so far, or null, and the reason of the halt under which it came. */
-  private Price best;
+  Price best;
 
-  private String halt = "";
-  private boolean isChosen;
+  String halt = "";
+  boolean isChosen;
   private boolean isMarketClosed;
 
   NaiveClosingPrice(NaiveRules rules, NaiveClosing closing, String stock) {
@@ -36,8 +38,25 @@ final class NaiveClosingPrice {
     return closing.isFinal
         && rules.now() > closing.time
         && best != null
-        && (!isWaiting() || problem.isEmpty());
+        && (!isWaiting() || isSound());
   }
+
+  boolean isSound() {
+    return problem.isEmpty();
+  }
+
+  /** Whether the closing goes on without another fetch. */
+  boolean isOverdue() {
+    return isWaiting()
+        && !closing.isFinal
+        && rules.now() > closing.delayEnd() + NaiveClosing.PATIENCE_MILLIS;
+  }
+
+  /** Anybody's quote, before it fills orders. */
+  void hear(NaiveQuotes.Held quote, boolean isOutdated) {}
+
+  /** An order has filled. */
+  void fill() {}
 
   Optional<Price> price() {
     return Optional.ofNullable(best);
@@ -45,7 +64,11 @@ final class NaiveClosingPrice {
 
   ClosingPrice shown() {
     ClosingPrice.Builder shown =
-        ClosingPrice.newBuilder().setSymbol(stock).setStatus(status).setProblem(problem);
+        ClosingPrice.newBuilder()
+            .setSymbol(stock)
+            .setStatus(status)
+            .setProblem(problem)
+            .setDoubt(doubt);
     price()
         .ifPresent(price -> shown.setPriceCents(price.cents()).setPriceTimeMillis(price.millis()));
     return shown.build();
@@ -71,10 +94,8 @@ final class NaiveClosingPrice {
       return;
     }
     boolean isDatedAfter = quote.priceTime() > closing.time;
-    if (!isDatedAfter || !isFromWindow()) {
-      best = Price.of(quote);
-      halt = rules.halts.of(stock).getReason().replace("split", "");
-      problem = halt.isEmpty() ? "" : "SYMBOL_HALTED";
+    if (!isDatedAfter || !keepsPrice()) {
+      take(quote);
     }
     isMarketClosed |= fetched - quote.priceTime() > rules.group.settings.getSourceDelayMillis();
     if (isDatedAfter || isAfterDelay) {
@@ -82,12 +103,19 @@ final class NaiveClosingPrice {
     }
   }
 
+  void take(NaiveQuotes.Held quote) {
+    best = Price.of(quote);
+    halt = rules.halts.of(stock).getReason().replace("split", "");
+    problem = halt.isEmpty() ? "" : "SYMBOL_HALTED";
+    doubt = "";
+  }
+
   /** A fetch has brought no price that counts. */
   void lack(String why, long fetched) {
     if (fetched < fetchFrom()) {
       return;
     }
-    if (!isFromWindow()) {
+    if (!keepsPrice()) {
       problem = why;
     }
     if (fetched > closing.delayEnd()) {
@@ -97,7 +125,7 @@ final class NaiveClosingPrice {
 
   /** No better price is to be expected. */
   void makeDo() {
-    if (isFromWindow()) {
+    if (keepsPrice()) {
       choose();
     } else if (!closing.isFinal) {
       takeLatest();
@@ -115,7 +143,7 @@ final class NaiveClosingPrice {
   }
 
   /** Only a price that has halted the stock by its move is that of a new share. */
-  void split() {
+  void split(Action split, long expectedCents) {
     if (isWaiting() && halt.equals("move") && rules.now() > closing.time) {
       isChosen = true;
       resume();
@@ -134,17 +162,24 @@ final class NaiveClosingPrice {
     if (status.equals("fetched") || (problem.isEmpty() && rules.now() <= closing.delayEnd())) {
       return false;
     }
-    best = new Price(cents, closing.time);
-    status = "decided";
-    isChosen = true;
+    decide(new Price(cents, closing.time));
     return true;
   }
 
-  private boolean isFromWindow() {
-    return best != null && best.millis() >= closing.windowStart;
+  void decide(Price price) {
+    best = price;
+    status = "decided";
+    doubt = "";
+    isChosen = true;
   }
 
-  private void choose() {
+  /** Whether it has a price that none from after the closing's time replaces. */
+  boolean keepsPrice() {
+    return best != null
+        && (best.millis() >= closing.windowStart || (rules.isFormatNine && !closing.isFinal));
+  }
+
+  void choose() {
     isChosen = true;
     if (halt.isEmpty()) {
       status = "fetched";

@@ -7,18 +7,20 @@ import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.model.NaiveCalls.Verdict;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
-import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.OffsetTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which closings there are, by docs/concepts/closings.md. No log here has so many that old ones go.
@@ -64,7 +66,7 @@ final class NaiveClosings {
   }
 
   void endEntry(long index, boolean isSettled) {
-    noteBought();
+    noteFills();
     followRules();
     pricing().ifPresent(closing -> closing.endEntry(index, isSettled));
     previousEntryMillis = rules.now();
@@ -81,7 +83,7 @@ final class NaiveClosings {
 
   /** Empty unless a closing is pricing, and somebody holds the stock. */
   Optional<NaiveClosingPrice> price(String symbol) {
-    noteBought();
+    noteFills();
     return pricing().map(closing -> closing.prices.get(canonical(symbol)));
   }
 
@@ -97,18 +99,18 @@ final class NaiveClosings {
         .toList();
   }
 
-  /** Those of the last stored closing before this number. */
-  List<Portfolio> valuesBefore(long number) {
-    return all.stream()
-        .filter(closing -> closing.isStored() && closing.number < number)
-        .map(closing -> closing.values)
-        .reduce(List.of(), (older, newer) -> newer);
+  /** Newest first. */
+  List<NaiveClosing> storedBefore(long number) {
+    List<NaiveClosing> stored = new ArrayList<>(all);
+    stored.removeIf(closing -> !closing.isStored() || closing.number >= number);
+    Collections.reverse(stored);
+    return stored;
   }
 
-  void actionBegins(Action action) {
-    noteBought();
+  void actionBegins(Action action, long expectedCents) {
+    noteFills();
     if (action.getType().equals("split")) {
-      price(action.getSymbol()).ifPresent(NaiveClosingPrice::split);
+      price(action.getSymbol()).ifPresent(price -> price.split(action, expectedCents));
     } else {
       pricing().ifPresent(closing -> closing.prices.remove(canonical(action.getSymbol())));
     }
@@ -124,14 +126,26 @@ final class NaiveClosings {
         : Verdict.rejected("PRICE_NOT_NEEDED");
   }
 
-  private void noteBought() {
+  Verdict correct(CorrectRankingRequest request) {
+    noteFills();
+    return NaiveGroup.isAfterClose(rules.group.settings, rules.now()) && newest().getFinal()
+        ? new NaiveCorrection(rules, all.get(all.size() - 1), request).apply()
+        : Verdict.rejected("NO_SUCH_CLOSING");
+  }
+
+  private void noteFills() {
     pricing()
         .ifPresent(
-            closing ->
-                audit.bought.stream()
-                    .filter(symbol -> !rules.halts.of(symbol).getReason().equals("delisted"))
-                    .forEach(closing::add));
+            closing -> {
+              audit.bought.stream()
+                  .filter(symbol -> !rules.halts.of(symbol).getReason().equals("delisted"))
+                  .forEach(symbol -> closing.add(symbol, false));
+              Stream.concat(audit.bought.stream(), audit.sold.stream())
+                  .flatMap(symbol -> Stream.ofNullable(closing.prices.get(canonical(symbol))))
+                  .forEach(NaiveClosingPrice::fill);
+            });
     audit.bought.clear();
+    audit.sold.clear();
   }
 
   private void followRules() {

@@ -69,6 +69,7 @@ final class NaiveFiring {
     account.standingSells.remove(order.symbol());
     account.movements.add(received);
     account.sellShares(order.symbol(), order.arming().shares(), received);
+    audit.sold.add(order.symbol());
     long number = order.arming().number();
     audit.system(number, SET_SELL_TRIGGER, order.user(), order.symbol(), received);
     audit.cash(number, order.user(), true, received);

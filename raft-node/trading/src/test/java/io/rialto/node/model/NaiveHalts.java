@@ -8,6 +8,8 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.Rules;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,15 @@ final class NaiveHalts {
 
     static Price of(Held quote) {
       return quote == null ? NONE : new Price(quote.priceCents(), quote.priceTime());
+    }
+
+    /** That of a new share, if this is an old one's. */
+    Price after(Action split) {
+      long converted =
+          BigDecimal.valueOf(cents * split.getOldShares())
+              .divide(BigDecimal.valueOf(split.getNewShares()), RoundingMode.HALF_UP)
+              .longValueExact();
+      return new Price(Math.min(converted, 1_000_000_000_000L), millis);
     }
   }
 
@@ -112,11 +123,18 @@ final class NaiveHalts {
   Screened screenOutdated(Held quote) {
     String symbol = quote.symbol();
     boolean trades =
-        rules.quotes().counts(symbol, quote.priceTime())
-            && !isHalted(symbol)
-            && !isMove(stock(symbol).previous.cents, quote.priceCents());
+        rules.quotes().counts(symbol, quote.priceTime()) && !isHalted(symbol) && !isMove(quote);
     return new Screened(
         trades, quote.hasTimeOfDay() ? quote.priceTime() : 0, rules.group.settings, true);
+  }
+
+  boolean isMove(Held quote) {
+    return isMove(expectedCents(quote.symbol()), quote.priceCents());
+  }
+
+  /** What the next price is compared with, or 0. */
+  long expectedCents(String symbol) {
+    return stock(symbol).previous.cents;
   }
 
   private boolean isMove(long from, long to) {
@@ -180,7 +198,7 @@ final class NaiveHalts {
   /** The first price after the action is compared with {@code expected}, unless that is 0. */
   void begin(NaiveCalls call, Action action, long expected) {
     String symbol = action.getSymbol();
-    rules.closings.actionBegins(action);
+    rules.closings.actionBegins(action, expected);
     shared(symbol).previous = new Price(expected, 0);
     rules.quotes().cuts.put(canonical(symbol), call.now());
     String ofSplit = of(symbol).getReason().equals("administrator") ? "administrator" : "split";

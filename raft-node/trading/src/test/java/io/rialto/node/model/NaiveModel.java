@@ -32,11 +32,12 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
-import io.rialto.proto.calls.PriceWarning;
+import io.rialto.proto.calls.RankingPage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
@@ -107,6 +108,7 @@ final class NaiveModel {
       rules.isFormatEight = true;
       rules.quotes().mergeSpellings();
     }
+    rules.isFormatNine |= entry.rowForm() >= 9;
     sessions.pass(now);
     rules.pass(now, audit);
     settlement.pass(now, audit);
@@ -158,9 +160,8 @@ final class NaiveModel {
     return rules.closings;
   }
 
-  /** Of the current ranking. */
-  List<PriceWarning> warnings(List<Portfolio> portfolios) {
-    return NaiveWarnings.ofLatestPrices(portfolios, rules);
+  RankingPage ranking(List<Portfolio> portfolios) {
+    return NaiveRanking.current(portfolios, rules);
   }
 
   List<Halt> halts() {
@@ -226,6 +227,7 @@ final class NaiveModel {
   }
 
   private void take(Quote quote, List<AcceptedQuote> accepted) {
+    Optional<NaiveClosingPrice> closing = rules.closings.price(quote.symbol());
     NaiveQuotes.Held previous = rules.quotes().latest(quote.symbol());
     NaiveQuotes.Held held = rules.quotes().take(quote, now);
     if (held == null) {
@@ -235,6 +237,7 @@ final class NaiveModel {
     accepted.add(
         new AcceptedQuote(rules.quotes().key(symbol), held.priceCents(), held.timeMillis()));
     boolean isOutdated = !held.equals(rules.quotes().fetchedLast(symbol));
+    closing.ifPresent(price -> price.hear(held, isOutdated));
     if (!isOutdated
         || rules
             .standing()

@@ -316,6 +316,7 @@ final class NaiveOrders {
       audit.bought.add(open.symbol());
     } else {
       account.sellShares(open.symbol(), order.getShares(), cents);
+      audit.sold.add(open.symbol());
     }
     audit.system(
         number,

@@ -10,9 +10,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -78,34 +76,53 @@ final class NaivePortfolio {
     return portfolio.build();
   }
 
-  /** With each account's change since an earlier closing. */
-  static List<RankedAccount> ranking(List<Portfolio> byName, List<Portfolio> earlier) {
-    Map<String, RankedAccount> before = new TreeMap<>();
-    ranks(earlier).forEach(each -> before.put(each.getPortfolio().getUser(), each));
-    return ranks(byName).stream()
-        .map(
-            each ->
-                changed(
-                    each,
-                    before.getOrDefault(
-                        each.getPortfolio().getUser(), RankedAccount.getDefaultInstance())))
-        .toList();
+  /** With each account's changes since two earlier closings. */
+  static List<RankedAccount> ranking(
+      List<Portfolio> byName, List<Portfolio> previous, List<Portfolio> baseline) {
+    List<RankedAccount> previousRanks = ranks(previous);
+    List<RankedAccount> baselineRanks = ranks(baseline);
+    List<RankedAccount> ranking = new ArrayList<>();
+    for (RankedAccount each : ranks(byName)) {
+      RankedAccount.Builder account = each.toBuilder();
+      account.setPreviousRank(
+          compare(
+              each.getPortfolio(),
+              previousRanks,
+              account::setProfitChangeCents,
+              account::setReturnChangePpm));
+      account.setBaselineRank(
+          compare(
+              each.getPortfolio(),
+              baselineRanks,
+              account::setBaselineProfitChangeCents,
+              account::setBaselineReturnChangePpm));
+      ranking.add(account.build());
+    }
+    return ranking;
   }
 
-  private static RankedAccount changed(RankedAccount account, RankedAccount before) {
-    RankedAccount.Builder changed = account.toBuilder().setPreviousRank(before.getRank());
-    Portfolio now = account.getPortfolio();
+  /** Shows the changes, and returns the earlier rank. */
+  private static long compare(
+      Portfolio now,
+      List<RankedAccount> earlier,
+      LongConsumer profitCents,
+      LongConsumer returnPpm) {
+    RankedAccount before =
+        earlier.stream()
+            .filter(each -> each.getPortfolio().getUser().equals(now.getUser()))
+            .findAny()
+            .orElse(RankedAccount.getDefaultInstance());
     Portfolio then = before.getPortfolio();
     if (now.hasReturnPpm() && then.hasReturnPpm()) {
       show(
           BigInteger.valueOf(now.getProfitCents())
               .subtract(BigInteger.valueOf(then.getProfitCents())),
-          changed::setProfitChangeCents);
+          profitCents);
       show(
           BigInteger.valueOf(now.getReturnPpm()).subtract(BigInteger.valueOf(then.getReturnPpm())),
-          changed::setReturnChangePpm);
+          returnPpm);
     }
-    return changed.build();
+    return before.getRank();
   }
 
   /** An account's rank is one more than the number of better ones. */
@@ -114,10 +131,9 @@ final class NaivePortfolio {
         byName.stream().filter(Portfolio::hasReturnPpm).map(NaivePortfolio::exactReturn).toList();
     List<RankedAccount> ranking = new ArrayList<>();
     for (Portfolio each : byName) {
+      BigDecimal own = each.hasReturnPpm() ? exactReturn(each) : null;
       long rank =
-          each.hasReturnPpm()
-              ? 1 + returns.stream().filter(other -> other.compareTo(exactReturn(each)) > 0).count()
-              : 0;
+          own == null ? 0 : 1 + returns.stream().filter(other -> other.compareTo(own) > 0).count();
       ranking.add(
           RankedAccount.newBuilder()
               .setRank(rank)

@@ -155,6 +155,10 @@ final class NaiveQuotes {
     return quote != null && counts(symbol, quote.priceTime()) ? quote : null;
   }
 
+  String source() {
+    return held.isEmpty() ? "" : "quote-server";
+  }
+
   /** The model has one source. */
   boolean lacksTimesOfDay() {
     return !held.isEmpty() && held.values().stream().noneMatch(Held::hasTimeOfDay);

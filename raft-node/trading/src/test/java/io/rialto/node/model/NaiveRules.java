@@ -36,6 +36,7 @@ final class NaiveRules {
   final NaiveClosings closings = new NaiveClosings(this);
   boolean isFormatSeven;
   boolean isFormatEight;
+  boolean isFormatNine;
 
   /** Trading rules, "Audit log": the state machine's own running number. */
   long nextOwnNumber = 1_000_000_000_000L;
@@ -263,6 +264,7 @@ final class NaiveRules {
     account.pendingSells.remove(order);
     account.movements.add(order.worthCents());
     account.sellShares(order.symbol(), order.shares(), order.worthCents());
+    audit.sold.add(order.symbol());
     audit.cash(number, order.user(), true, order.worthCents());
     return Answer.closed(order);
   }

@@ -13,13 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The stocks that a ranking names because their price is in doubt. */
+/**
+ * The stocks that a ranking names because their price is in doubt. {@code times} are those of its
+ * prices, sorted.
+ */
 final class NaiveWarnings {
   private static final long OLD_MILLIS = Duration.ofDays(5).toMillis();
 
   private NaiveWarnings() {}
 
-  static List<PriceWarning> ofLatestPrices(List<Portfolio> portfolios, NaiveRules rules) {
+  static List<PriceWarning> ofLatestPrices(
+      List<Portfolio> portfolios, NaiveRules rules, List<Long> times) {
     List<PriceWarning> warnings = new ArrayList<>();
     for (Portfolio portfolio : portfolios) {
       for (Position held : portfolio.getPositionsList()) {
@@ -30,13 +34,21 @@ final class NaiveWarnings {
               .setPriceTimeMillis(held.getPriceTimeMillis())
               .setReason(doubt(held, rules));
         }
+        if (warning.getReason().equals("stale")) {
+          NaiveQuotes.Held quote = rules.quotes().fetchedLast(held.getSymbol());
+          warning.setMarketClosed(
+              quote.timeMillis() > quote.priceTime() + rules.group.settings.getSourceDelayMillis()
+                  && rules.now() <= quote.priceTime() + OLD_MILLIS
+                  && !isBehind(quote.priceTime(), times));
+        }
         warnings.add(warning.build());
       }
     }
     return listed(warnings);
   }
 
-  static List<PriceWarning> ofClosing(Closing closing, List<ClosingPrice> prices) {
+  static List<PriceWarning> ofClosing(
+      Closing closing, List<ClosingPrice> prices, List<Long> times) {
     List<PriceWarning> warnings = new ArrayList<>();
     for (ClosingPrice price : prices) {
       PriceWarning.Builder warning = unpriced(price.getSymbol());
@@ -44,11 +56,21 @@ final class NaiveWarnings {
         warning
             .setPriceCents(price.getPriceCents())
             .setPriceTimeMillis(price.getPriceTimeMillis())
-            .setReason(doubt(price, closing));
+            .setReason(
+                price.getDoubt().isEmpty() ? doubt(price, closing, times) : price.getDoubt());
       }
       warnings.add(warning.build());
     }
     return listed(warnings);
+  }
+
+  static long median(List<Long> times) {
+    return times.isEmpty() ? 0 : times.get(times.size() / 2);
+  }
+
+  private static boolean isBehind(long millis, List<Long> times) {
+    return median(times) > millis + Duration.ofHours(2).toMillis()
+        || times.stream().anyMatch(other -> other > millis + Duration.ofHours(5).toMillis());
   }
 
   private static String doubt(Position held, NaiveRules rules) {
@@ -64,13 +86,13 @@ final class NaiveWarnings {
         : "";
   }
 
-  private static String doubt(ClosingPrice price, Closing closing) {
+  private static String doubt(ClosingPrice price, Closing closing, List<Long> times) {
     boolean isFar =
         price.getPriceTimeMillis() < closing.getTimeMillis() - OLD_MILLIS
             || price.getPriceTimeMillis()
                 > closing.getWaitsUntilMillis() + NaiveClosing.PATIENCE_MILLIS;
     return switch (price.getStatus()) {
-      case "fetched" -> isFar ? "stale" : "";
+      case "fetched" -> isFar || isBehind(price.getPriceTimeMillis(), times) ? "stale" : "";
       case "decided" -> "decided";
       default ->
           Map.of("SYMBOL_HALTED", "halted", "UNKNOWN_SYMBOL", "dropped")

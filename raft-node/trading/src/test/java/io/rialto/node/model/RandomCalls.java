@@ -2,11 +2,15 @@ package io.rialto.node.model;
 
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.TestCallRules;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
@@ -94,6 +98,32 @@ final class RandomCalls {
         .setSymbol(stock())
         .setPriceCents(of(0L, commands.price()))
         .build();
+  }
+
+  CorrectRankingRequest correction() {
+    return correctionOf(RandomCommands.USERS);
+  }
+
+  /** Mostly of one kind, since one bad part rejects the whole. */
+  CorrectRankingRequest correctionOf(Collection<String> users) {
+    List<String> names = new ArrayList<>(users);
+    Collections.shuffle(names, random);
+    CorrectRankingRequest.Builder request = CorrectRankingRequest.newBuilder();
+    String parts = of("price", "price", "prices", "out", "back", "out back", "price out back");
+    if (parts.equals("prices")) {
+      request
+          .addPrices(closingPrice().toBuilder().setSymbol("A-B"))
+          .addPrices(closingPrice().toBuilder().setSymbol("AB"));
+    } else if (parts.contains("price")) {
+      request.addPrices(closingPrice());
+    }
+    if (parts.contains("out")) {
+      request.addLeaveOut(names.get(0));
+    }
+    if (parts.contains("back")) {
+      request.addAllPutBack(names.subList(1, of(2, names.size())));
+    }
+    return request.build();
   }
 
   String clientId() {

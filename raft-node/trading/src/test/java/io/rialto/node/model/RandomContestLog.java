@@ -2,6 +2,7 @@ package io.rialto.node.model;
 
 import static io.rialto.node.model.RandomGroupLog.call;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Fact;
@@ -16,6 +17,7 @@ import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import java.time.Instant;
@@ -23,31 +25,48 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A group's log that is upgraded to storage format 8, early or in its middle. From then on it has
- * an organizer, who ends and reopens contests, and a leader, who fetches for their closings.
+ * an organizer, who ends and reopens contests, and a leader, who fetches for their closings. Most
+ * logs are later upgraded to format 9.
  */
 public final class RandomContestLog {
+  private static final List<String> SECOND_UPGRADES =
+      List.of(
+          "",
+          "final stored",
+          "never",
+          "final pricing",
+          "final stored",
+          "final valuing",
+          "daily pricing");
+
   private final Random random;
   private final SideBySide both;
   private final RandomGroupLog group;
   private final RandomCalls calls;
   private final int upgradeIndex;
 
-  RandomContestLog(int seed, SideBySide both) {
+  /** What the newest closing is doing when format 9 comes; empty for anything. */
+  private final String secondUpgrade;
+
+  RandomContestLog(int seed, SideBySide both, int lastFormat) {
     this.both = both;
     random = new Random(~seed * 0x9E3779B97F4A7C15L);
     group = new RandomGroupLog(seed, both);
     group.hasTestCalls = false;
     calls = group.calls;
     upgradeIndex = seed % 2 == 0 ? 70 : 4;
+    secondUpgrade = lastFormat < 9 ? "never" : SECOND_UPGRADES.get(seed % SECOND_UPGRADES.size());
   }
 
   /** The log of a seed. The naive model agrees with all of its results. */
   public static List<Entry> of(int seed, MachineLimits limits) {
     SideBySide both = new SideBySide(limits);
-    RandomContestLog log = new RandomContestLog(seed, both);
+    RandomContestLog log = new RandomContestLog(seed, both, Chassis.NEWEST_FORM);
     List<Entry> entries = new ArrayList<>();
     while (entries.size() < RandomGroupLog.ENTRIES) {
       Entry entry = log.next();
@@ -68,9 +87,14 @@ public final class RandomContestLog {
     }
     List<Fact> facts = new ArrayList<>();
     List<Operation> operations = new ArrayList<>(plain.operations());
+    Closing newest = both.closings().model().newest();
+    int formatBefore = calls.format;
     if (plain.index() == upgradeIndex) {
       calls.format = 8;
       facts.add(new SymbolSetting.SwitchToExchange());
+    } else if (stateOf(newest).startsWith(secondUpgrade)
+        && (!newest.getStatus().equals("pricing") || random.nextInt(15) == 0)) {
+      calls.format = 9;
     }
     for (Fact fact : plain.facts()) {
       facts.add(
@@ -83,9 +107,12 @@ public final class RandomContestLog {
                   quote.quoteServerTimeMillis())
               : fact);
     }
-    Closing newest = both.closings().model().newest();
     fetch(newest, facts);
-    organize(newest, operations);
+    if (isOutage(newest)) {
+      facts.removeIf(fact -> fact instanceof Quote quote && quote.user().equals("@schedule"));
+    } else {
+      organize(newest, operations);
+    }
     if (newest.getStatus().equals("valuing")) {
       // Only a leader reads the account for a duplicate, which must not make the closing value it.
       operations.add(
@@ -105,12 +132,43 @@ public final class RandomContestLog {
         plain.index(),
         plain.term(),
         null,
-        plain.index() == upgradeIndex ? 8 : 0,
+        calls.format == formatBefore ? 0 : calls.format,
         null,
         plain.server(),
         plain.stampMillis(),
         facts,
         operations);
+  }
+
+  static String stateOf(Closing closing) {
+    return (closing.getFinal() ? "final " : "daily ") + closing.getStatus();
+  }
+
+  /** Every other final closing of format 9 gets no prices within a round of the close. */
+  private boolean isOutage(Closing closing) {
+    return closing.getNumber() % 2 == 0
+        && Math.abs(calls.now - closing.getTimeMillis()) < closing.getRoundMillis();
+  }
+
+  private void correct(Closing closing, List<Operation> operations) {
+    boolean isStored = closing.getStatus().equals("stored");
+    Set<String> users = new TreeSet<>(RandomCommands.USERS);
+    users.addAll(both.users());
+    for (int left = isStored ? calls.of(1, 3) : random.nextInt(12) / 11; left > 0; left--) {
+      operations.add(
+          random.nextInt(operations.size() + 1), call("root", calls.correctionOf(users)));
+    }
+    if (random.nextBoolean()) {
+      CorrectRankingRequest.Builder accept =
+          CorrectRankingRequest.newBuilder().setAccept(calls.of("previous", "previous", "later"));
+      operations.add(
+          call(
+              "root",
+              (random.nextInt(4) == 0 ? accept.addPrices(calls.closingPrice()) : accept).build()));
+    }
+    if (random.nextInt(20) == 0) {
+      operations.add(call("root", calls.split()));
+    }
   }
 
   private void fetch(Closing closing, List<Fact> facts) {
@@ -145,6 +203,12 @@ public final class RandomContestLog {
   private void organize(Closing closing, List<Operation> operations) {
     boolean isRunning = List.of("pricing", "valuing").contains(closing.getStatus());
     int idleEntries = closing.getFinal() ? 3 : 12;
+    if (calls.format == 9) {
+      idleEntries = closing.getFinal() ? 4 : 2;
+    }
+    if (calls.format == 9 && closing.getFinal()) {
+      correct(closing, operations);
+    }
     if (random.nextInt(isRunning ? 60 : idleEntries) == 0) {
       operations.add(random.nextInt(operations.size() + 1), call(calls.of("root", "bob"), hours()));
     }

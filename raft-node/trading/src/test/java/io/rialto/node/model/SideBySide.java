@@ -83,6 +83,10 @@ public final class SideBySide {
     model = new NaiveModel(trading.limits());
   }
 
+  Set<String> users() {
+    return model.users();
+  }
+
   Chassis machine() {
     return machine;
   }
@@ -205,12 +209,17 @@ public final class SideBySide {
           actual.toBuilder().clearPriceSource().build());
     }
     RankingPage ranking = queries.ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser());
-    check(
-        "ranking",
-        NaivePortfolio.ranking(expected, model.closings().valuesBefore(Long.MAX_VALUE)),
-        ranking.getAccountsList());
-    check("warnings", model.warnings(expected), ranking.getWarningsList());
-    ranking.getWarningsList().forEach(warning -> model.met().add("warning " + warning.getReason()));
+    check("ranking", model.ranking(expected), NaiveRanking.modelled(ranking));
+    ranking
+        .getWarningsList()
+        .forEach(
+            warning ->
+                model
+                    .met()
+                    .add(
+                        warning.getMarketClosed()
+                            ? "market closed"
+                            : "warning " + warning.getReason()));
     return expected;
   }
 
