@@ -15,13 +15,16 @@ import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.trading.QueryReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -38,7 +41,11 @@ class CheckerOfClosingsTest {
   /** Contests without halts or actions. */
   private static final SeededRun SAMPLE = new SeededRun(0, 1_000, false, 1);
 
+  /** The same in storage format 9. */
+  private static final SeededRun CORRECTED = new SeededRun(0, 1_000, false, 1, 2);
+
   @TempDir Path folder;
+  private SeededRun sample = SAMPLE;
 
   @Test
   void seededContestsPassAlsoAcrossAnUpgrade() throws IOException {
@@ -46,7 +53,11 @@ class CheckerOfClosingsTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       SeededRun run =
           new SeededRun(
-              seed, BOUNDS.get(seed % BOUNDS.size()), seed % 7 != 0, seed % 2 == 0 ? 1 : 60);
+              seed,
+              BOUNDS.get(seed % BOUNDS.size()),
+              seed % 7 != 0,
+              seed % 2 == 0 ? 1 : 60,
+              List.of(Integer.MAX_VALUE, 61, 150).get(seed % 3));
       CheckOutcome outcome = run.check(folder, run.records, run.auditLog);
       assertThat(outcome.judgement())
           .as("seed %d: %s", seed, CheckText.text(outcome))
@@ -129,9 +140,113 @@ class CheckerOfClosingsTest {
         .contains("although it is outdated");
   }
 
+  @Test
+  void correctedRankingsPassAlsoIfTheirFirstVersionWasNeverRead() throws IOException {
+    sample = CORRECTED;
+    assertThat(withHeader(header -> {})).contains("PASS");
+    assertThat(
+            withPages(
+                page -> {
+                  if (page.getClosing().getCorrections() == 0) {
+                    page.clear();
+                  }
+                },
+                ranking -> {
+                  if (ranking.getClosing().getCorrections() == 0) {
+                    ranking.clearAccounts().setNext("unread");
+                  }
+                }))
+        .contains("PASS");
+  }
+
+  @Test
+  void aLostCorrectionFails() throws IOException {
+    sample = CORRECTED;
+    Map<Long, ClosingPage> pages = new HashMap<>();
+    Map<Long, RankingPage> rankings = new HashMap<>();
+    assertThat(
+            withPages(
+                page -> {
+                  ClosingPage first = firstStored(pages, page.getClosing(), page.build());
+                  page.clear().mergeFrom(first);
+                },
+                ranking -> {
+                  RankingPage first = firstStored(rankings, ranking.getClosing(), ranking.build());
+                  ranking.clear().mergeFrom(first);
+                }))
+        .contains("lacks the decided price", "wrongly ranks", "counts 0 corrections");
+  }
+
+  @Test
+  void aHalfAppliedCorrectionFails() throws IOException {
+    sample = CORRECTED;
+    Map<Long, ClosingPrice> prices = new HashMap<>();
+    assertThat(
+            withPages(
+                page -> {
+                  if (page.getPricesCount() > 1) {
+                    page.setPrices(1, firstStored(prices, page.getClosing(), page.getPrices(1)));
+                  }
+                },
+                ranking -> {}))
+        .contains("lacks the decided price");
+    Map<Long, List<RankedAccount>> accounts = new HashMap<>();
+    assertThat(
+            withPages(
+                page -> {},
+                ranking -> {
+                  List<RankedAccount> first =
+                      firstStored(
+                          accounts, ranking.getClosing(), ranking.build().getAccountsList());
+                  ranking.clearAccounts().addAllAccounts(first);
+                }))
+        .contains("where the audit log has", "wrongly ranks");
+  }
+
+  @Test
+  void aCorrectionThatUsesALaterDepositFails() throws IOException {
+    sample = CORRECTED;
+    assertThat(
+            withPages(
+                page -> {},
+                ranking -> {
+                  if (ranking.getClosing().getCorrections() > 0) {
+                    Portfolio.Builder live = ranking.getAccountsBuilder(0).getPortfolioBuilder();
+                    live.setCashCents(live.getCashCents() + 1)
+                        .setValueCents(live.getValueCents() + 1)
+                        .setGrossDepositsCents(live.getGrossDepositsCents() + 1)
+                        .setNetDepositsCents(live.getNetDepositsCents() + 1);
+                  }
+                }))
+        .contains("where the audit log has");
+  }
+
+  @Test
+  void aCorrectionThatIsMisdatedOrNotAuditedFails() throws IOException {
+    sample = CORRECTED;
+    assertThat(withHeader(header -> header.setCorrectedMillis(7)))
+        .contains("was not last corrected at 7");
+    assertThat(withLog("(?m)^.*CorrectRanking.*\n", ""))
+        .contains("a new price that nobody decided");
+  }
+
+  @Test
+  void finalPricesOfLookupsOrOfTheOlderRuleFailInFormatNine() throws IOException {
+    sample = CORRECTED;
+    assertThat(withLog("cluster @schedule", "ann")).contains(UNCHOSEN);
+    assertThat(withHeader(Closing.Builder::clearRoundMillis)).contains(UNCHOSEN);
+  }
+
+  /** What the closing showed when it was first read as stored. */
+  private static <T> T firstStored(Map<Long, T> firsts, Closing closing, T shown) {
+    return closing.getStatus().equals("stored")
+        ? firsts.computeIfAbsent(closing.getNumber(), any -> shown)
+        : shown;
+  }
+
   private String withLog(String pattern, String replacement) throws IOException {
     return CheckText.text(
-        SAMPLE.check(folder, SAMPLE.records, SAMPLE.auditLog.replaceAll(pattern, replacement)));
+        sample.check(folder, sample.records, sample.auditLog.replaceAll(pattern, replacement)));
   }
 
   private String withWinner(Consumer<RankedAccount.Builder> damage) throws IOException {
@@ -153,7 +268,7 @@ class CheckerOfClosingsTest {
   private String withPages(
       Consumer<ClosingPage.Builder> ofPrices, Consumer<RankingPage.Builder> ofRanking)
       throws IOException {
-    List<HistoryRecord> records = new ArrayList<>(SAMPLE.records);
+    List<HistoryRecord> records = new ArrayList<>(sample.records);
     for (int i = 1; i < records.size(); i++) {
       if (records.get(i - 1) instanceof HistoryRecord.Invoked invoked
           && invoked.call() instanceof Call.Query query
@@ -174,7 +289,7 @@ class CheckerOfClosingsTest {
                 new Answer.OfQuery(reply.build())));
       }
     }
-    return CheckText.text(SAMPLE.check(folder, records, SAMPLE.auditLog));
+    return CheckText.text(sample.check(folder, records, sample.auditLog));
   }
 
   private static <B extends Message.Builder> void damage(

@@ -6,6 +6,7 @@ import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.client.sdk.Commands;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListValuesRequest;
@@ -18,23 +19,39 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 
-/** An organizer who opens, closes and reopens a contest, decides prices, and reads the closings. */
+/** An organizer who opens, closes and reopens a contest, and reads and corrects its closings. */
 final class RandomContest {
   private final Random random;
   private final RandomTrades trades;
   private Closing newest = Closing.getDefaultInstance();
+  private boolean corrects;
 
   RandomContest(Random random, RandomTrades trades) {
     this.random = random;
     this.trades = trades;
   }
 
+  /** The cluster has reached storage format 9. */
+  void beginCorrections() {
+    corrects = true;
+  }
+
+  /** Every third final closing of format 9 gets no price in time, so that it has to wait. */
+  boolean hasOutage(long nowMillis) {
+    return newest.getRoundMillis() > 0
+        && newest.getNumber() % 3 == 0
+        && nowMillis <= newest.getTimeMillis() + newest.getRoundMillis();
+  }
+
   /** Whether the next command is the organizer's. */
   boolean isDue() {
-    return random.nextInt(8) == 0;
+    return random.nextInt(corrects ? 5 : 8) == 0;
   }
 
   Command next(long nowMillis) {
+    if (corrects && newest.getFinal() && random.nextInt(4) != 0) {
+      return Commands.call("root", correction());
+    }
     boolean waits = newest.getStatus().equals("pricing") && random.nextInt(12) != 0;
     return Commands.call(
         "root",
@@ -44,6 +61,27 @@ final class RandomContest {
                 .setPriceCents(trades.any(List.of(0, 444)))
                 .build()
             : hours(nowMillis));
+  }
+
+  /** From few prices and users, so that some change nothing, and some are rejected for one part. */
+  private CorrectRankingRequest correction() {
+    CorrectRankingRequest.Builder request = CorrectRankingRequest.newBuilder();
+    if (newest.getStatus().equals("pricing") && random.nextInt(4) != 0) {
+      return request.setAccept(trades.any(List.of("previous", "later"))).build();
+    }
+    for (String symbol : List.of("A", "b.us")) {
+      if (random.nextBoolean()) {
+        request
+            .addPricesBuilder()
+            .setSymbol(symbol)
+            .setPriceCents(trades.any(List.of(0, 444, 1_000)));
+      }
+    }
+    if (request.getPricesCount() > 0 && random.nextBoolean()) {
+      return request.build();
+    }
+    String user = trades.any(List.of("ann", "ann", "di", "eve"));
+    return (random.nextBoolean() ? request.addLeaveOut(user) : request.addPutBack(user)).build();
   }
 
   private SetRulesRequest hours(long nowMillis) {

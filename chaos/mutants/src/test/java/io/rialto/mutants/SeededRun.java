@@ -102,6 +102,12 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
    * After the entry of this index, the cluster is upgraded to storage format 8 and has contests.
    */
   SeededRun(long seed, int settledPerEntryMax, boolean isGroup, int upgradeIndex) {
+    this(seed, settledPerEntryMax, isGroup, upgradeIndex, ENTRIES);
+  }
+
+  /** The same with a later upgrade to storage format 9, from which on rankings are corrected. */
+  SeededRun(
+      long seed, int settledPerEntryMax, boolean isGroup, int upgradeIndex, int formatNineIndex) {
     this.isGroup = isGroup;
     this.settledPerEntryMax = settledPerEntryMax;
     random = new Random(seed);
@@ -116,7 +122,12 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     records.add(new HistoryRecord.RunBegan(0, 1, nowMillis, seed, List.of(), false, 1));
     while (index < ENTRIES) {
       if (index == upgradeIndex) {
-        upgrade();
+        upgrade(8, List.of(new SymbolSetting.SwitchToExchange()));
+        contest = new RandomContest(random, trades);
+      }
+      if (index == formatNineIndex) {
+        upgrade(9, List.of());
+        contest.beginCorrections();
       }
       readFeed(random.nextBoolean() ? "" : trades.any(RandomTrades.USERS));
       trade();
@@ -125,6 +136,7 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
         contest.read(this::ask);
       }
     }
+    recordStatus();
     records.add(new HistoryRecord.AuditTaken(records.size(), NODE, "audit.xml", index));
     records.add(new HistoryRecord.RunEnded(records.size(), ""));
     auditLog = dump();
@@ -147,21 +159,10 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     return result;
   }
 
-  private void upgrade() {
+  private void upgrade(int format, List<Fact> facts) {
     recordStatus();
-    apply(
-        new Entry(
-            index + 1,
-            1,
-            null,
-            8,
-            null,
-            NODE,
-            ++nowMillis,
-            List.of(new SymbolSetting.SwitchToExchange()),
-            List.of()));
+    apply(new Entry(index + 1, 1, null, format, null, NODE, ++nowMillis, facts, List.of()));
     recordStatus();
-    contest = new RandomContest(random, trades);
     // The audit log cannot tell whether a quote that was fetched before the upgrade came after it.
     nowMillis += FETCH_MILLIS_MAX;
   }
@@ -181,7 +182,7 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
             .map(symbol -> quote(symbol, "ann"))
             .forEach(facts::add);
     for (PriceReader.ClosingFetch fetch : PriceReader.closingFetches(machine)) {
-      if (random.nextBoolean()) {
+      if (random.nextBoolean() && (contest == null || !contest.hasOutage(nowMillis))) {
         facts.add(quote(fetch.symbol(), "@schedule"));
       }
     }

@@ -404,8 +404,8 @@ public final class AuditReplay {
         quote.priceCents(),
         effects.settings.terms(screened, earliestMillis, latestMillis),
         order -> effects.settings.isDoubtful(order, earliestMillis, latestMillis));
-    if (screened.counts()) {
-      closings().quote(quote, latestMillis);
+    if (!screened.isOutdated()) {
+      closings().quote(quote, latestMillis, screened.counts());
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.OrderReply;
@@ -72,6 +73,11 @@ record CallOutcome(
     if (body instanceof ClosingPrice wanted) {
       return wanted.equals(
           TypedCalls.parse(ClosingPrice.parser(), bytes).toBuilder().clearProblem().build());
+    }
+    if (body instanceof Closing wanted) {
+      // The rest is judged as a read of the closing.
+      Closing shown = TypedCalls.parse(Closing.parser(), bytes);
+      return shown.getFinal() && shown.getTimeMillis() == wanted.getTimeMillis();
     }
     if (body instanceof ActionReply wanted) {
       return wanted

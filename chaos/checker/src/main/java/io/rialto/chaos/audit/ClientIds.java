@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
@@ -151,7 +152,8 @@ public final class ClientIds {
     if (request instanceof SetRulesRequest
         || request instanceof HaltSymbolRequest
         || request instanceof ResumeSymbolRequest
-        || request instanceof SetClosingPriceRequest) {
+        || request instanceof SetClosingPriceRequest
+        || request instanceof CorrectRankingRequest) {
       return false;
     }
     if (request instanceof CancelOrderRequest cancel) {

@@ -1,5 +1,6 @@
 package io.rialto.chaos.audit;
 
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.Rules;
@@ -29,13 +30,18 @@ final class ClosingPriceRule {
   /** A closing begins so long before its fetches count. */
   private static final long NOTICE_MILLIS = 60_000;
 
+  /** A source that dates each price when it is asked gives none that is older than this. */
+  private static final long LIVE_AGE_MILLIS_MAX = 5_000;
+
   /**
    * A scheduled quote.
    *
    * @param enteredByMillis the latest log time that its entry can have
    * @param sureMillis a closing that could begin before this log time has surely seen it
+   * @param counts false if it is dated before a split or settlement
    */
-  record Fetch(AuditEvent.QuoteServer quote, long enteredByMillis, long sureMillis) {
+  record Fetch(
+      AuditEvent.QuoteServer quote, long enteredByMillis, long sureMillis, boolean counts) {
     long datedMillis() {
       return ReplayedHalts.timeOf(quote);
     }
@@ -46,15 +52,10 @@ final class ClosingPriceRule {
     }
   }
 
-  /** What the log has of a stock. Fetches are by their time, and decisions by that of the close. */
-  private static final class Stock {
-    final Set<Long> quotedCents = new HashSet<>();
-    final NavigableMap<Long, Fetch> fetches = new TreeMap<>();
-    final Map<Long, Long> decidedCents = new HashMap<>();
-    final NavigableSet<Long> actionMillis = new TreeSet<>();
-  }
+  private final Map<String, StockQuotes> stocks = new HashMap<>();
 
-  private final Map<String, Stock> stocks = new HashMap<>();
+  /** The sets of prices that were accepted, by the time of the close. */
+  private final Map<Long, Set<String>> accepted = new HashMap<>();
 
   /** By log time, from the first that ask for closings. */
   private final NavigableMap<Long, Rules> rules = new TreeMap<>();
@@ -63,6 +64,17 @@ final class ClosingPriceRule {
   private final NavigableSet<Long> retimedMillis = new TreeSet<>();
 
   private long longestWindowMillis;
+  private boolean isFeedLate;
+
+  /** Storage format 9 began between these log times, if at all. */
+  private long formatNineEarliestMillis;
+
+  private long formatNineLatestMillis = Long.MAX_VALUE;
+
+  void formatNineBetween(long earliestMillis, long latestMillis) {
+    formatNineEarliestMillis = earliestMillis;
+    formatNineLatestMillis = latestMillis;
+  }
 
   boolean hasClosings() {
     return !rules.isEmpty();
@@ -85,30 +97,47 @@ final class ClosingPriceRule {
     rules.put(millis, next);
   }
 
-  void quoted(String stock, long cents) {
-    stock(stock).quotedCents.add(cents);
+  void quoted(String name, AuditEvent.QuoteServer quote, boolean counts) {
+    StockQuotes stock = stock(name);
+    long datedMillis = ReplayedHalts.timeOf(quote);
+    isFeedLate |= quote.timestampMillis() - datedMillis > LIVE_AGE_MILLIS_MAX;
+    if (counts) {
+      stock.quotedCents.add(quote.priceCents());
+    }
+    if (hasClosings() && !ReplayedHalts.isAhead(quote)) {
+      stock.firstFetchedMillis.putIfAbsent(datedMillis, quote.timestampMillis());
+      stock.latest = quote;
+    }
+  }
+
+  void filled(String symbol, long millis) {
+    StockQuotes stock = stock(SymbolSpelling.canonical(symbol));
+    if (stock.latest != null) {
+      stock.fills.put(millis, stock.latest);
+    }
   }
 
   void scheduled(String stock, Fetch fetch) {
     stock(stock).fetches.put(fetch.quote.timestampMillis(), fetch);
   }
 
-  void decided(ClosingPrice price) {
-    stock(price.getSymbol()).decidedCents.put(price.getPriceTimeMillis(), price.getPriceCents());
+  void accepted(long closeMillis, String set) {
+    accepted.computeIfAbsent(closeMillis, any -> new HashSet<>()).add(set);
   }
 
-  void actionBegins(String symbol, long millis) {
-    stock(SymbolSpelling.canonical(symbol)).actionMillis.add(millis);
+  void actionBegins(Action terms, long millis) {
+    stock(SymbolSpelling.canonical(terms.getSymbol()))
+        .actions
+        .add(terms.toBuilder().setCreatedMillis(millis).build());
   }
 
-  /** The closing before this one had been valued by {@code freeMillis}. */
-  boolean allows(Closing closing, ClosingPrice price, long freeMillis) {
-    Stock stock = stock(price.getSymbol());
+  /** Of a price that no administrator has named. */
+  boolean allows(Closing closing, ClosingPrice price, PreviousClosing previous) {
+    StockQuotes stock = stock(price.getSymbol());
+    List<Fetch> candidates = candidates(closing, stock, previous.valuedMillis());
     return switch (price.getStatus()) {
-      case "fetched" ->
-          candidates(closing, stock, freeMillis).stream().anyMatch(fetch -> fetch.gave(price));
-      case "decided" ->
-          stock.decidedCents.getOrDefault(closing.getTimeMillis(), -1L) == price.getPriceCents();
+      case "fetched" -> isFetched(closing, price, candidates);
+      case "decided" -> isAccepted(closing, price, candidates, previous);
       case "latest" ->
           !closing.getFinal()
               && (!price.hasPriceCents() || stock.quotedCents.contains(price.getPriceCents()));
@@ -116,7 +145,34 @@ final class ClosingPriceRule {
     };
   }
 
-  private List<Fetch> candidates(Closing closing, Stock stock, long freeMillis) {
+  private boolean isFetched(Closing closing, ClosingPrice price, List<Fetch> candidates) {
+    if (closing.getRoundMillis() == 0) {
+      return candidates.stream().anyMatch(fetch -> fetch.gave(price));
+    }
+    FinalPriceRule rule = new FinalPriceRule(closing, stock(price.getSymbol()));
+    return candidates.stream()
+            .anyMatch(fetch -> rule.gave(fetch, price) && rule.countsByItself(fetch))
+        || rule.mayBeOutdated(price, candidates, isFeedLate);
+  }
+
+  private boolean isAccepted(
+      Closing closing, ClosingPrice price, List<Fetch> candidates, PreviousClosing previous) {
+    StockQuotes stock = stock(price.getSymbol());
+    FinalPriceRule rule = new FinalPriceRule(closing, stock);
+    Set<String> sets = accepted.getOrDefault(closing.getTimeMillis(), Set.of());
+    boolean mayBePrevious =
+        previous.cents().getOrDefault(price.getSymbol(), price.getPriceCents())
+                == price.getPriceCents()
+            || !stock.actionsBetween(previous.valuedMillis(), closing.getValuedMillis()).isEmpty();
+    return candidates.stream()
+        .filter(fetch -> fetch.datedMillis() > closing.getTimeMillis())
+        .anyMatch(
+            later ->
+                (sets.contains("later") && rule.gave(later, price))
+                    || (sets.contains("previous") && mayBePrevious));
+  }
+
+  private List<Fetch> candidates(Closing closing, StockQuotes stock, long freeMillis) {
     long timeMillis = closing.getTimeMillis();
     long valuedMillis = closing.getValuedMillis();
     Map.Entry<Long, Rules> inForce = rules.floorEntry(valuedMillis);
@@ -126,22 +182,25 @@ final class ClosingPriceRule {
     long earliestMillis = timeMillis - longestWindowMillis;
     boolean isDisturbed =
         !retimedMillis.subSet(earliestMillis - NOTICE_MILLIS, valuedMillis + 1).isEmpty()
-            || !stock.actionMillis.subSet(earliestMillis, valuedMillis + 1).isEmpty();
+            || !stock.actionsBetween(earliestMillis, valuedMillis).isEmpty();
     List<Fetch> fetches =
-        List.copyOf(
-            stock
-                .fetches
-                .subMap(
-                    isDisturbed ? earliestMillis : timeMillis - windowMillis(inForce.getValue()),
-                    valuedMillis + 1)
-                .values());
-    if (isDisturbed) {
+        stock
+            .fetches
+            .subMap(
+                isDisturbed ? earliestMillis : timeMillis - windowMillis(inForce.getValue()),
+                valuedMillis + 1)
+            .values()
+            .stream()
+            .filter(fetch -> fetch.counts || closing.getRoundMillis() > 0)
+            .toList();
+    if (isDisturbed || !fetches.stream().allMatch(Fetch::counts)) {
       return fetches;
     }
     long begunMillis = Math.max(inForce.getKey(), closing.getFinal() ? 0 : freeMillis);
     List<Fetch> candidates = new ArrayList<>();
     for (int first = 0; first < fetches.size(); first++) {
-      follow(fetches.subList(first, fetches.size()), timeMillis, inForce.getValue(), candidates);
+      follow(
+          closing, stock, fetches.subList(first, fetches.size()), inForce.getValue(), candidates);
       if (fetches.get(first).sureMillis > begunMillis) {
         break;
       }
@@ -149,9 +208,35 @@ final class ClosingPriceRule {
     return candidates;
   }
 
-  /** Adds what a closing at this time can choose if it sees exactly these quotes. */
-  private static void follow(
-      List<Fetch> fetches, long timeMillis, Rules rules, List<Fetch> candidates) {
+  /** Adds what the closing can choose if it sees exactly these quotes. */
+  private void follow(
+      Closing closing,
+      StockQuotes stock,
+      List<Fetch> fetches,
+      Rules rules,
+      List<Fetch> candidates) {
+    long timeMillis = closing.getTimeMillis();
+    boolean mayHaveFormatNine = closing.getValuedMillis() >= formatNineEarliestMillis;
+    if (closing.getRoundMillis() > 0) {
+      new FinalPriceRule(closing, stock)
+          .follow(fetches, timeMillis + rules.getSourceDelayMillis(), candidates);
+      return;
+    }
+    if (timeMillis - longestWindowMillis - NOTICE_MILLIS <= formatNineLatestMillis) {
+      followDaily(fetches, timeMillis, timeMillis - windowMillis(rules), rules, candidates);
+    }
+    if (mayHaveFormatNine && !closing.getFinal()) {
+      followDaily(fetches, timeMillis, 0, rules, candidates);
+    }
+  }
+
+  /** Also of a final closing in format 8. A later price replaces one that is not fresh. */
+  private static void followDaily(
+      List<Fetch> fetches,
+      long timeMillis,
+      long freshFromMillis,
+      Rules rules,
+      List<Fetch> candidates) {
     long delayEndMillis = timeMillis + rules.getSourceDelayMillis();
     Optional<Fetch> fresh = Optional.empty();
     boolean isMarketClosed = false;
@@ -168,8 +253,7 @@ final class ClosingPriceRule {
         candidates.add(fetch.datedMillis() > timeMillis ? fresh.orElse(fetch) : fetch);
         return;
       }
-      fresh =
-          Optional.of(fetch).filter(each -> each.datedMillis() >= timeMillis - windowMillis(rules));
+      fresh = Optional.of(fetch).filter(each -> each.datedMillis() >= freshFromMillis);
       isMarketClosed =
           fetch.quote.timestampMillis() - fetch.datedMillis() > rules.getSourceDelayMillis();
     }
@@ -180,7 +264,7 @@ final class ClosingPriceRule {
     return Math.min(2 * rules.getPriceIntervalMillis(), WINDOW_MILLIS_MAX);
   }
 
-  private Stock stock(String name) {
-    return stocks.computeIfAbsent(name, any -> new Stock());
+  private StockQuotes stock(String name) {
+    return stocks.computeIfAbsent(name, any -> new StockQuotes());
   }
 }

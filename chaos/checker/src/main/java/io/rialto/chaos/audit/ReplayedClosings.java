@@ -2,14 +2,17 @@ package io.rialto.chaos.audit;
 
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.shape.SymbolSpelling;
+import io.rialto.proto.trading.ResultCode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,9 @@ public final class ReplayedClosings {
   /** By the time of a close that has passed, who had an account then. */
   private final Map<Long, Set<String>> entrants = new HashMap<>();
 
+  /** By the time of the close, in log order. */
+  private final Map<Long, List<ClosingDecision>> decisions = new HashMap<>();
+
   /** The log time of the last event, and the last one before that, whose entries are complete. */
   private long nowMillis;
 
@@ -51,6 +57,11 @@ public final class ReplayedClosings {
   ReplayedClosings(ReplayedEffects effects, SettlementWatch settlement) {
     this.effects = effects;
     this.settlement = settlement;
+  }
+
+  /** Storage format 9 began between these log times, if at all. */
+  public void formatNineBetween(long earliestMillis, long latestMillis) {
+    prices.formatNineBetween(earliestMillis, latestMillis);
   }
 
   /** An event is next. The log does not show when a closing takes steps, so it always may. */
@@ -71,6 +82,11 @@ public final class ReplayedClosings {
       lastClosedMillis = nowMillis;
       cancels += event instanceof AuditEvent.SystemEvent ? 1 : 0;
     }
+    if (event instanceof AuditEvent.Change change) {
+      noteFill(change);
+    } else if (event instanceof AuditEvent.UserCommand command && command.isTyped()) {
+      command.typed().changes().forEach(this::noteFill);
+    }
     long steps = 1 + cancels + 2L * prices.stockCount();
     for (ReplayedAccount account : effects.accounts().values()) {
       int rows =
@@ -84,10 +100,16 @@ public final class ReplayedClosings {
     settlement.allowForClosings(steps);
   }
 
-  /** A quote that counts has come, in an entry no later than this. */
-  void quote(AuditEvent.QuoteServer quote, long enteredByMillis) {
+  private void noteFill(AuditEvent.Change change) {
+    if (change.status().equals("filled")) {
+      prices.filled(change.symbol(), change.timestampMillis());
+    }
+  }
+
+  /** A quote that is not outdated has come, in an entry no later than this. */
+  void quote(AuditEvent.QuoteServer quote, long enteredByMillis, boolean counts) {
     String stock = SymbolSpelling.canonical(quote.symbol());
-    prices.quoted(stock, quote.priceCents());
+    prices.quoted(stock, quote, counts);
     if (prices.hasClosings() && quote.user().equals(AuditEvent.CLUSTER_PREFIX + "@schedule")) {
       boolean isFound =
           !settlement.hasBeenFull()
@@ -95,13 +117,15 @@ public final class ReplayedClosings {
                   .flatMap(ReplayedAccount::heldSymbols)
                   .anyMatch(symbol -> SymbolSpelling.canonical(symbol).equals(stock));
       prices.scheduled(
-          stock, new ClosingPriceRule.Fetch(quote, enteredByMillis, isFound ? earlierMillis : 0));
+          stock,
+          new ClosingPriceRule.Fetch(quote, enteredByMillis, isFound ? earlierMillis : 0, counts));
     }
   }
 
   /** The log does not show which prices a closing waits for, so it decides on that. */
-  CallOutcome decide(SetClosingPriceRequest request, long millis, String errorMessage) {
-    if (millis != lastClosedMillis || errorMessage.contains("no final closing")) {
+  CallOutcome decide(
+      SetClosingPriceRequest request, AuditEvent.UserCommand call, String errorMessage) {
+    if (call.timestampMillis() != lastClosedMillis || errorMessage.contains("no final closing")) {
       return CallOutcome.refused("NO_SUCH_CLOSING");
     }
     if (!errorMessage.isEmpty()) {
@@ -114,19 +138,38 @@ public final class ReplayedClosings {
             .setPriceCents(request.getPriceCents())
             .setPriceTimeMillis(passedCloseMillis)
             .build();
-    prices.decided(price);
+    keep(CorrectRankingRequest.newBuilder().addPrices(request).build(), call);
     return CallOutcome.done(price);
   }
 
-  /**
-   * The prices that the rule cannot have chosen. To be asked after the whole log.
-   *
-   * @param freeMillis by when the closing before it had been valued, at the latest
-   */
-  public List<ClosingPrice> wrongPrices(StoredClosing closing, long freeMillis) {
-    return closing.prices().values().stream()
-        .filter(price -> !prices.allows(closing.header(), price, freeMillis))
-        .toList();
+  /** After the close, the log decides here too. A rejected call must then show in no read. */
+  CallOutcome correct(
+      CorrectRankingRequest request, AuditEvent.UserCommand call, String errorMessage) {
+    if (!effects.settings.isClosedAt(call.timestampMillis())) {
+      return CallOutcome.refused("NO_SUCH_CLOSING");
+    }
+    if (!errorMessage.isEmpty()) {
+      return CallOutcome.refused(ResultCode.RULE_FAILED.name());
+    }
+    keep(request, call);
+    prices.accepted(passedCloseMillis, request.getAccept());
+    return CallOutcome.done(Closing.newBuilder().setTimeMillis(passedCloseMillis).build());
+  }
+
+  private void keep(CorrectRankingRequest request, AuditEvent.UserCommand call) {
+    decisions
+        .computeIfAbsent(passedCloseMillis, any -> new ArrayList<>())
+        .add(new ClosingDecision(call.number(), call.timestampMillis(), request));
+  }
+
+  /** Those about the closing at this time, in log order. To be asked after the whole log. */
+  public List<ClosingDecision> decisions(long timeMillis) {
+    return decisions.getOrDefault(timeMillis, List.of());
+  }
+
+  /** Whether the rule can have chosen a price. To be asked after the whole log. */
+  public boolean allows(Closing closing, ClosingPrice price, PreviousClosing previous) {
+    return prices.allows(closing, price, previous);
   }
 
   /** What differs between a whole closing and the replay as it is now; empty if nothing does. */
@@ -149,7 +192,10 @@ public final class ReplayedClosings {
       return Optional.of("an order has outlived the close");
     }
     Set<String> users = effects.accounts().keySet();
-    if (!(isFinal ? entrants.getOrDefault(header.getTimeMillis(), users) : users)
+    // A correction can put back a user who joined after the close.
+    if (!(isFinal && header.getCorrections() == 0
+            ? entrants.getOrDefault(header.getTimeMillis(), users)
+            : users)
         .containsAll(closing.accounts().keySet())) {
       return Optional.of("it has an account that was not opened in time");
     }

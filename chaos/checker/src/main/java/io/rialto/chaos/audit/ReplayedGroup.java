@@ -2,6 +2,7 @@ package io.rialto.chaos.audit;
 
 import com.google.protobuf.Message;
 import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.HaltSymbolRequest;
@@ -33,7 +34,10 @@ record ReplayedGroup(
       return Optional.of(outcome);
     }
     if (request instanceof SetClosingPriceRequest price) {
-      return Optional.of(closings.decide(price, call.timestampMillis(), errorMessage));
+      return Optional.of(closings.decide(price, call, errorMessage));
+    }
+    if (request instanceof CorrectRankingRequest correction) {
+      return Optional.of(closings.correct(correction, call, errorMessage));
     }
     if (request instanceof HaltSymbolRequest halt) {
       return Optional.of(done(halts.halt(halt.getSymbol().toUpperCase(Locale.ROOT), call)));
@@ -62,7 +66,7 @@ record ReplayedGroup(
     }
     CallOutcome outcome = actions.begin(call, terms, errorMessage);
     if (outcome.reason().isEmpty()) {
-      closings.prices.actionBegins(terms.getSymbol(), call.timestampMillis());
+      closings.prices.actionBegins(terms, call.timestampMillis());
     }
     ids.bind(call, "a " + terms.getType(), outcome, null);
     return outcome;

@@ -6,7 +6,7 @@ import io.rialto.proto.calls.RankedAccount;
 import java.util.Map;
 
 /**
- * All that clients have read of a closing.
+ * All that clients have read of a closing, between two of its corrections.
  *
  * @param prices by stock
  * @param accounts by user

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.TextFormat;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
@@ -33,7 +34,8 @@ public final class TypedCalls {
           SettleSymbolRequest.getDefaultInstance(),
           HaltSymbolRequest.getDefaultInstance(),
           ResumeSymbolRequest.getDefaultInstance(),
-          SetClosingPriceRequest.getDefaultInstance());
+          SetClosingPriceRequest.getDefaultInstance(),
+          CorrectRankingRequest.getDefaultInstance());
 
   private TypedCalls() {}
 

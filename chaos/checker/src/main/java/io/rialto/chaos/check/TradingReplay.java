@@ -11,10 +11,13 @@ import io.rialto.chaos.audit.ReplyComparison;
 import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 
 /** Replays by the trading rules. */
 final class TradingReplay implements Replay {
@@ -32,11 +35,12 @@ final class TradingReplay implements Replay {
       Findings findings, HistoryContents history, LogMatch match, int settledPerEntryMax) {
     this.match = match;
     comparison = new ReplyComparison(findings);
-    closings = new ClosingReads(findings, history.operations);
+    closings = new ClosingReads(findings, history);
     reads = new AccountReads(findings, history.operations, closings.asReads());
     boolean simulated = history.began != null && history.began.simulatedQuotes();
     replay = new AuditReplay(findings, simulated, settledPerEntryMax, this::accept);
-    replay.formatEightFrom(formatEightMillis(history));
+    replay.formatEightFrom(firstMillisIn(8, history));
+    replay.closings().formatNineBetween(lastMillisBefore(9, history), firstMillisIn(9, history));
     walk = new LogWalk(replay, reads, history.byNumber);
     this.findings = findings;
     operations = history.operations;
@@ -52,22 +56,24 @@ final class TradingReplay implements Replay {
     walk.finish();
     operations.forEach(this::checkRepeats);
     feed.check();
-    closings.checkPrices(replay.closings());
+    closings.check(replay.closings());
   }
 
   /** The first log time at which a node reported it; 0 if none had applied entries in another. */
-  private static long formatEightMillis(HistoryContents history) {
-    long firstMillis = Long.MAX_VALUE;
-    boolean isUpgraded = false;
-    for (HistoryRecord.NodeSeen seen : history.statuses) {
-      long millis = seen.status().getLogTimeMillis();
-      if (seen.status().getRowForm() >= 8) {
-        firstMillis = Math.min(firstMillis, millis);
-      } else {
-        isUpgraded |= millis > 0;
-      }
-    }
-    return isUpgraded || firstMillis == Long.MAX_VALUE ? firstMillis : 0;
+  private static long firstMillisIn(int format, HistoryContents history) {
+    long firstMillis = reportedMillis(history, each -> each >= format).min().orElse(Long.MAX_VALUE);
+    return lastMillisBefore(format, history) > 0 || firstMillis == Long.MAX_VALUE ? firstMillis : 0;
+  }
+
+  private static long lastMillisBefore(int format, HistoryContents history) {
+    return reportedMillis(history, each -> each < format).max().orElse(0);
+  }
+
+  private static LongStream reportedMillis(HistoryContents history, IntPredicate format) {
+    return history.statuses.stream()
+        .map(HistoryRecord.NodeSeen::status)
+        .filter(status -> format.test(status.getRowForm()))
+        .mapToLong(NodeStatus::getLogTimeMillis);
   }
 
   private void checkRepeats(Operation operation) {

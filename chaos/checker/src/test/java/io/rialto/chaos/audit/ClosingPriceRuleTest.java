@@ -2,10 +2,12 @@ package io.rialto.chaos.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPrice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The examples of docs/concepts/closings.md. Times are in seconds from the closing's. */
@@ -13,6 +15,8 @@ class ClosingPriceRuleTest {
   private static final long CLOSE_MILLIS = 1_790_000_000_000L;
   private final ClosingPriceRule rule = new ClosingPriceRule();
   private final List<ClosingPrice> quoted = new ArrayList<>();
+  private final Closing.Builder closing =
+      Closing.newBuilder().setTimeMillis(CLOSE_MILLIS).setValuedMillis(millis(4_000));
 
   ClosingPriceRuleTest() {
     rule.rulesAre(ReplayedSettings.DEFAULTS.toBuilder().setDailyClosing("off").build(), 1);
@@ -29,6 +33,7 @@ class ClosingPriceRuleTest {
 
   @Test
   void onAClosedMarketOnlyTheFirstFetchAfterTheDelayIsAllowed() {
+    rule.formatNineBetween(millis(5_000), Long.MAX_VALUE);
     fetch(-100, -10_800, 10);
     fetch(-40, -10_800, 20);
     fetch(1_801, -10_800, 30);
@@ -44,10 +49,99 @@ class ClosingPriceRuleTest {
     assertThat(allowedCents()).containsExactly(20L);
   }
 
+  @Test
+  void anAfterHoursTradeReplacesTheClosingPriceOnlyInFormatEight() {
+    fetch(-100, -10_800, 10);
+    fetch(1_801, 1_500, 20);
+    assertThat(allowedCents()).as("in an unknown format").containsExactly(10L, 20L);
+    rule.formatNineBetween(millis(5_000), Long.MAX_VALUE);
+    assertThat(allowedCents()).containsExactly(20L);
+    rule.formatNineBetween(0, 0);
+    assertThat(allowedCents()).containsExactly(10L);
+    beFinal();
+    assertThat(allowedCents()).containsExactly(10L);
+  }
+
+  @Test
+  void theFinalClosingKeepsFetchingWhileItSeesYesterdaysPrice() {
+    beFinal();
+    fetch(-100, -86_400, 10);
+    fetch(857, -43, 20);
+    fetch(917, 17, 30);
+    assertThat(allowedCents()).containsExactly(20L);
+  }
+
+  @Test
+  void aLaterPriceIsFinalOnlyWithinARoundOrIfItsSetIsAccepted() {
+    beFinal();
+    fetch(70, 70, 10);
+    fetch(130, 130, 20);
+    assertThat(allowedCents()).containsExactly(10L);
+    closing.setRoundMillis(69_999);
+    assertThat(allowedCents()).isEmpty();
+    offer(-86_400, 5);
+    quoted.replaceAll(price -> price.toBuilder().setStatus("decided").build());
+    assertThat(allowedCents()).isEmpty();
+    rule.accepted(CLOSE_MILLIS, "later");
+    assertThat(allowedCents()).containsExactly(10L);
+    rule.accepted(CLOSE_MILLIS, "previous");
+    assertThat(allowedCents()).containsExactly(10L, 5L);
+  }
+
+  @Test
+  void aPriceThatIsOlderThanAFillIsNotFinal() {
+    beFinal();
+    fetch(-100, -100, 10);
+    lookUp(-20, -20, 20);
+    assertThat(allowedCents()).containsExactly(10L);
+    rule.filled("A", millis(-10));
+    fetch(20, 20, 30);
+    assertThat(allowedCents()).isEmpty();
+  }
+
+  @Test
+  void aFinalPriceMayBeConvertedForASplit() {
+    beFinal();
+    fetch(-100, -100, 101_01);
+    offer(-100, 50_50);
+    offer(-100, 50_51);
+    assertThat(allowedCents()).containsExactly(101_01L);
+    rule.actionBegins(
+        Action.newBuilder().setSymbol("A").setNewShares(2).setOldShares(1).build(), millis(-50));
+    assertThat(allowedCents()).containsExactly(101_01L, 50_51L);
+  }
+
+  @Test
+  void aPriceOutsideTheAuditLogMustBeNewerAndOutdatedByOneFromAfterTheClose() {
+    beFinal();
+    fetch(-100, -100, 10);
+    offer(-101, 20);
+    offer(-1, 30);
+    assertThat(allowedCents()).containsExactly(10L);
+    lookUp(1, 1, 40);
+    assertThat(allowedCents()).containsExactly(10L, 30L);
+  }
+
+  private void beFinal() {
+    closing.setFinal(true).setRoundMillis(70_000);
+  }
+
   private void fetch(long fetched, long dated, long cents) {
+    rule.scheduled(
+        "A",
+        new ClosingPriceRule.Fetch(
+            lookUp(fetched, dated, cents), millis(fetched), millis(fetched - 1), true));
+  }
+
+  private AuditEvent.QuoteServer lookUp(long fetched, long dated, long cents) {
     AuditEvent.QuoteServer quote =
         new AuditEvent.QuoteServer(millis(fetched), "p", 1, cents, "A", "", millis(dated), "");
-    rule.scheduled("A", new ClosingPriceRule.Fetch(quote, millis(fetched), millis(fetched - 1)));
+    rule.quoted("A", quote, true);
+    offer(dated, cents);
+    return quote;
+  }
+
+  private void offer(long dated, long cents) {
     quoted.add(
         ClosingPrice.newBuilder()
             .setSymbol("A")
@@ -58,10 +152,9 @@ class ClosingPriceRuleTest {
   }
 
   private List<Long> allowedCents() {
-    Closing closing =
-        Closing.newBuilder().setTimeMillis(CLOSE_MILLIS).setValuedMillis(millis(4_000)).build();
     return quoted.stream()
-        .filter(price -> rule.allows(closing, price, 0))
+        .filter(
+            price -> rule.allows(closing.build(), price, new PreviousClosing(0, Map.of("A", 5L))))
         .map(ClosingPrice::getPriceCents)
         .toList();
   }
