@@ -6,6 +6,7 @@ import io.rialto.chaos.history.RecordingClient;
 import io.rialto.client.sdk.Commands;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListValuesRequest;
@@ -20,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -37,12 +39,20 @@ final class ContestWishes implements Wishes {
   private final Random random;
   private final BooleanSupplier hasClosings;
 
-  /**
-   * The newest stored closing whose prices have been read, and the time of one whose ranking has.
-   */
-  private volatile Closing stored = Closing.getDefaultInstance();
+  private final CorrectionWishes corrections;
 
-  private volatile long rankedMillis;
+  /** The organizer's next command, if that is a correction. */
+  private final AtomicReference<CorrectRankingRequest> due = new AtomicReference<>();
+
+  /** The newest stored closing whose prices have been read. */
+  private volatile ClosingPage stored = ClosingPage.getDefaultInstance();
+
+  /** The same for a ranking. The checker needs both after each correction. */
+  private volatile Closing ranked = Closing.getDefaultInstance();
+
+  /** The time of the newest closing that needs no more reads or corrections. */
+  private volatile long finishedMillis;
+
   private long awaitedMillis;
   private long logTimeMillis;
   private int rounds;
@@ -51,12 +61,17 @@ final class ContestWishes implements Wishes {
     this.traders = traders;
     this.random = random;
     this.hasClosings = hasClosings;
+    corrections = new CorrectionWishes(random);
   }
 
   @Override
   public Command nextCommand() {
+    CorrectRankingRequest correction = due.getAndSet(null);
+    if (correction != null) {
+      return Commands.call(ORGANIZER, correction);
+    }
     boolean isWaiting =
-        rankedMillis < awaitedMillis
+        finishedMillis < awaitedMillis
             && logTimeMillis < awaitedMillis + RunLimits.CLOSING_WAIT_MAX.toMillis();
     return isWaiting || logTimeMillis == 0 || !hasClosings.getAsBoolean()
         ? traders.nextCommand()
@@ -110,12 +125,13 @@ final class ContestWishes implements Wishes {
   }
 
   private Message nextQuery(String user) {
-    Closing newest = stored;
+    Closing newest = stored.getClosing();
     GetRankingRequest.Builder ranking =
         GetRankingRequest.newBuilder().setLimit(RunLimits.CLOSING_PAGE_SIZE);
     GetClosingRequest.Builder prices =
         GetClosingRequest.newBuilder().setLimit(RunLimits.CLOSING_PAGE_SIZE);
-    if (newest.getTimeMillis() > rankedMillis) {
+    // Not always, since a correction may have overtaken these prices.
+    if (isNewer(newest, ranked) && random.nextInt(4) != 0) {
       return (newest.getFinal() && random.nextBoolean()
               ? ranking.setFinal(true)
               : ranking.setClosing(newest.getNumber()))
@@ -132,15 +148,32 @@ final class ContestWishes implements Wishes {
 
   private synchronized void take(Message query, QueryReply reply) {
     if (query instanceof GetRankingRequest) {
-      rankedMillis =
-          Math.max(
-              rankedMillis,
-              TypedCalls.parse(RankingPage.parser(), reply.getBody()).getTimeMillis());
+      takeRanking(TypedCalls.parse(RankingPage.parser(), reply.getBody()));
     } else if (query instanceof GetClosingRequest) {
-      Closing closing = TypedCalls.parse(ClosingPage.parser(), reply.getBody()).getClosing();
-      if (closing.getStatus().equals("stored") && closing.getNumber() > stored.getNumber()) {
-        stored = closing;
+      ClosingPage page = TypedCalls.parse(ClosingPage.parser(), reply.getBody());
+      if (!isNewer(page.getClosing(), stored.getClosing())) {
+        return;
+      }
+      if (page.getClosing().getStatus().equals("stored")) {
+        stored = page;
+      } else {
+        corrections.ofRunning(page).ifPresent(due::set);
       }
     }
+  }
+
+  private void takeRanking(RankingPage page) {
+    if (isNewer(page.getClosing(), ranked) && !isNewer(page.getClosing(), stored.getClosing())) {
+      ranked = page.getClosing();
+      corrections
+          .ofStored(stored.getPricesList(), page)
+          .ifPresentOrElse(due::set, () -> finishedMillis = page.getTimeMillis());
+    }
+  }
+
+  private static boolean isNewer(Closing one, Closing other) {
+    return one.getNumber() == other.getNumber()
+        ? one.getCorrections() > other.getCorrections()
+        : one.getNumber() > other.getNumber();
   }
 }
