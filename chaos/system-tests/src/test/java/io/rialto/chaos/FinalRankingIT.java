@@ -10,12 +10,14 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ListTiersRequest;
 import io.rialto.proto.access.TierLimits;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListOrdersRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +58,7 @@ class FinalRankingIT {
   private RialtoClient flooder;
   private int perMinute;
   private int traders;
+  private String killed;
 
   @BeforeEach
   void prepare() throws Exception {
@@ -74,11 +77,13 @@ class FinalRankingIT {
 
   @Test
   @Tag("suite-clients")
-  void aSmallClassEndsWithTheRightRanking() throws Exception {
+  void aSmallClassEndsWithTheRightRankingAndKeepsItsCorrection() throws Exception {
+    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "9");
     organize(4, 1_200, 3);
     set(SetRulesRequest.newBuilder().setPriceIntervalMillis(2_000));
     buy();
     closeWithALeaderKill(Duration.ofSeconds(8));
+    survivesARestore(correctWithALeaderKill());
   }
 
   @Test
@@ -96,6 +101,10 @@ class FinalRankingIT {
     up();
     assertThat(finalRanking().orElseThrow()).isEqualTo(last);
     say("the same after a restart");
+    survivesARestore(last);
+  }
+
+  private void survivesARestore(RankingPage last) throws Exception {
     String backup = checkout.path("backup").toString();
     cli.ok("login", "root", "--password-file=" + checkout.path("contest/root-password"));
     checkout.ok("rialto", "backup", backup);
@@ -225,7 +234,7 @@ class FinalRankingIT {
     say("closed");
     patiently().until(() -> heldRequests() >= before + traders);
     assertThat(finalRanking().reply().getReason()).isEqualTo("NOT_FINAL_YET");
-    cli.ok("cluster", "kill", "leader");
+    killed = cli.ok("cluster", "kill", "leader").replaceFirst("(?s).*?\\b(n[123])\\b.*", "$1");
     say("the leader is killed");
 
     RankingPage last = patiently().until(this::finalRanking, CallResult::isDone).orElseThrow();
@@ -242,6 +251,31 @@ class FinalRankingIT {
     assertThat(finalRanking().orElseThrow()).isEqualTo(last);
     say("the same after later prices");
     return last;
+  }
+
+  /** The winner's stocks get lower prices, and the flooder is left out. */
+  private RankingPage correctWithALeaderKill() throws Exception {
+    checkout.ok("rialto", "cluster", "restart", killed);
+    int winner = traders - 1;
+    // The correction must not use the live account.
+    assertThat(teacher.execute(Commands.add(name(winner), 500_00)).reply().getCode())
+        .isEqualTo(ResultCode.OK);
+    CorrectRankingRequest.Builder correction =
+        CorrectRankingRequest.newBuilder().addLeaveOut(name(0));
+    stocks(winner)
+        .forEach(stock -> correction.addPricesBuilder().setSymbol(stock).setPriceCents(90_00));
+    Reply reply = teacher.execute(Commands.call("root", correction.build())).reply();
+    assertThat(reply.getCode()).as(reply.getMessage()).isEqualTo(ResultCode.OK);
+    cli.ok("cluster", "kill", "leader");
+
+    RankingPage corrected = patiently().until(this::finalRanking, CallResult::isDone).orElseThrow();
+    say("corrected ranking " + rows(corrected));
+    List<String> withFlooderLast =
+        expected(trader -> Map.of(0, 0, winner, 90).getOrDefault(trader, 101));
+    assertThat(rows(corrected)).isEqualTo(withFlooderLast.subList(0, traders - 1));
+    assertThat(corrected.getLeftOutList()).contains(name(0));
+    assertThat(corrected.getClosing().getCorrectedMillis()).isEqualTo(reply.getLogTimeMillis());
+    return corrected;
   }
 
   /** Without the tier's limit, so that the budget's shares alone have to hold. */
