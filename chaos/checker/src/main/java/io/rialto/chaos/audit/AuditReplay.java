@@ -390,6 +390,7 @@ public final class AuditReplay {
     ReplayedHalts.Screened screened = group.halts().take(quote, logTimeMillis);
     // After a full entry, the orders that it was audited for may have ended right before it.
     if (screened.isOutdated()
+        && !closings().mayAudit(quote, quote.timestampMillis() + ReplayedQuotes.VALID_MILLIS)
         && !settlement.hasBeenFull()
         && !effects.hasNextPriceOrders(quote.symbol())) {
       quoteCheck.report(quote, "is audited although it is outdated");
@@ -406,6 +407,8 @@ public final class AuditReplay {
         order -> effects.settings.isDoubtful(order, earliestMillis, latestMillis));
     if (!screened.isOutdated()) {
       closings().quote(quote, latestMillis, screened.counts());
+    } else {
+      closings().outdatedQuote(quote, latestMillis);
     }
   }
 

@@ -72,7 +72,10 @@ record CallOutcome(
     }
     if (body instanceof ClosingPrice wanted) {
       return wanted.equals(
-          TypedCalls.parse(ClosingPrice.parser(), bytes).toBuilder().clearProblem().build());
+          TypedCalls.parse(ClosingPrice.parser(), bytes).toBuilder()
+              .clearProblem()
+              .clearDoubt()
+              .build());
     }
     if (body instanceof Closing wanted) {
       // The rest is judged as a read of the closing.

@@ -30,9 +30,6 @@ final class ClosingPriceRule {
   /** A closing begins so long before its fetches count. */
   private static final long NOTICE_MILLIS = 60_000;
 
-  /** A source that dates each price when it is asked gives none that is older than this. */
-  private static final long LIVE_AGE_MILLIS_MAX = 5_000;
-
   /**
    * A scheduled quote.
    *
@@ -64,12 +61,15 @@ final class ClosingPriceRule {
   private final NavigableSet<Long> retimedMillis = new TreeSet<>();
 
   private long longestWindowMillis;
-  private boolean isFeedLate;
 
   /** Storage format 9 began between these log times, if at all. */
   private long formatNineEarliestMillis;
 
   private long formatNineLatestMillis = Long.MAX_VALUE;
+
+  boolean mayHaveFormatNine(long millis) {
+    return millis >= formatNineEarliestMillis;
+  }
 
   void formatNineBetween(long earliestMillis, long latestMillis) {
     formatNineEarliestMillis = earliestMillis;
@@ -100,7 +100,6 @@ final class ClosingPriceRule {
   void quoted(String name, AuditEvent.QuoteServer quote, boolean counts) {
     StockQuotes stock = stock(name);
     long datedMillis = ReplayedHalts.timeOf(quote);
-    isFeedLate |= quote.timestampMillis() - datedMillis > LIVE_AGE_MILLIS_MAX;
     if (counts) {
       stock.quotedCents.add(quote.priceCents());
     }
@@ -119,6 +118,10 @@ final class ClosingPriceRule {
 
   void scheduled(String stock, Fetch fetch) {
     stock(stock).fetches.put(fetch.quote.timestampMillis(), fetch);
+  }
+
+  void outdated(String stock, Fetch fetch) {
+    stock(stock).outdated.add(fetch);
   }
 
   void accepted(long closeMillis, String set) {
@@ -152,7 +155,7 @@ final class ClosingPriceRule {
     FinalPriceRule rule = new FinalPriceRule(closing, stock(price.getSymbol()));
     return candidates.stream()
             .anyMatch(fetch -> rule.gave(fetch, price) && rule.countsByItself(fetch))
-        || rule.mayBeOutdated(price, candidates, isFeedLate);
+        || rule.mayBeOutdated(price, candidates);
   }
 
   private boolean isAccepted(
@@ -216,7 +219,7 @@ final class ClosingPriceRule {
       Rules rules,
       List<Fetch> candidates) {
     long timeMillis = closing.getTimeMillis();
-    boolean mayHaveFormatNine = closing.getValuedMillis() >= formatNineEarliestMillis;
+    boolean mayHaveFormatNine = mayHaveFormatNine(closing.getValuedMillis());
     if (closing.getRoundMillis() > 0) {
       new FinalPriceRule(closing, stock)
           .follow(fetches, timeMillis + rules.getSourceDelayMillis(), candidates);

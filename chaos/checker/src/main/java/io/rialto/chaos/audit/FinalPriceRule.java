@@ -68,16 +68,11 @@ record FinalPriceRule(Closing closing, StockQuotes stock) {
                         && ReplayedHalts.timeOf(fill.getValue()) > fetch.datedMillis());
   }
 
-  /**
-   * Whether it can be of a quote that a price from after the close had outdated. Such a quote
-   * counts, but the audit log does not have it.
-   *
-   * @param isFeedLate whether the source gives old prices, and so can give one time twice
-   */
-  boolean mayBeOutdated(ClosingPrice price, List<Fetch> candidates, boolean isFeedLate) {
+  /** Whether it can be of a quote that a price from after the close had outdated. */
+  boolean mayBeOutdated(ClosingPrice price, List<Fetch> candidates) {
     long datedMillis = price.getPriceTimeMillis();
     return datedMillis <= closing.getTimeMillis()
-        && (isFeedLate || !stock.firstFetchedMillis.containsKey(datedMillis))
+        && stock.outdated.stream().anyMatch(fetch -> gave(fetch, price))
         && (candidates.isEmpty()
             || candidates.stream().anyMatch(held -> supersedes(datedMillis, held)))
         && stock.firstFetchedMillis.tailMap(closing.getTimeMillis() + 1).values().stream()

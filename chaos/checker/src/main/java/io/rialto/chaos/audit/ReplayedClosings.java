@@ -110,7 +110,7 @@ public final class ReplayedClosings {
   void quote(AuditEvent.QuoteServer quote, long enteredByMillis, boolean counts) {
     String stock = SymbolSpelling.canonical(quote.symbol());
     prices.quoted(stock, quote, counts);
-    if (prices.hasClosings() && quote.user().equals(AuditEvent.CLUSTER_PREFIX + "@schedule")) {
+    if (prices.hasClosings() && isScheduled(quote)) {
       boolean isFound =
           !settlement.hasBeenFull()
               && effects.accounts().values().stream()
@@ -120,6 +120,23 @@ public final class ReplayedClosings {
           stock,
           new ClosingPriceRule.Fetch(quote, enteredByMillis, isFound ? earlierMillis : 0, counts));
     }
+  }
+
+  void outdatedQuote(AuditEvent.QuoteServer quote, long enteredByMillis) {
+    if (prices.hasClosings() && isScheduled(quote)) {
+      prices.outdated(
+          SymbolSpelling.canonical(quote.symbol()),
+          new ClosingPriceRule.Fetch(quote, enteredByMillis, 0, false));
+    }
+  }
+
+  /** Whether a quote that entered the log by this time may be audited even if it is outdated. */
+  boolean mayAudit(AuditEvent.QuoteServer quote, long enteredByMillis) {
+    return isScheduled(quote) && prices.mayHaveFormatNine(enteredByMillis);
+  }
+
+  private static boolean isScheduled(AuditEvent.QuoteServer quote) {
+    return quote.user().equals(AuditEvent.CLUSTER_PREFIX + "@schedule");
   }
 
   /** The log does not show which prices a closing waits for, so it decides on that. */

@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the audit log has of one stock's prices, except outdated ones. Not thread-safe. */
+/** What the audit log has of one stock's prices. Not thread-safe. */
 final class StockQuotes {
   final Set<Long> quotedCents = new HashSet<>();
 
@@ -17,6 +17,9 @@ final class StockQuotes {
 
   /** By the time of the fetch. */
   final NavigableMap<Long, ClosingPriceRule.Fetch> fetches = new TreeMap<>();
+
+  /** The scheduled quotes that were outdated, which no other field has. */
+  final List<ClosingPriceRule.Fetch> outdated = new ArrayList<>();
 
   /** By the log time of a fill, the latest quote then. */
   final NavigableMap<Long, AuditEvent.QuoteServer> fills = new TreeMap<>();

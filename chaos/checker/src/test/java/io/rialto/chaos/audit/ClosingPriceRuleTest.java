@@ -112,11 +112,12 @@ class ClosingPriceRuleTest {
   }
 
   @Test
-  void aPriceOutsideTheAuditLogMustBeNewerAndOutdatedByOneFromAfterTheClose() {
+  void anOutdatedPriceMustBeAuditedNewerAndOutdatedByOneFromAfterTheClose() {
     beFinal();
     fetch(-100, -100, 10);
-    offer(-101, 20);
-    offer(-1, 30);
+    rule.outdated("A", new ClosingPriceRule.Fetch(lookUp(2, -101, 20), millis(2), 0, false));
+    rule.outdated("A", new ClosingPriceRule.Fetch(lookUp(3, -1, 30), millis(3), 0, false));
+    offer(-1, 31);
     assertThat(allowedCents()).containsExactly(10L);
     lookUp(1, 1, 40);
     assertThat(allowedCents()).containsExactly(10L, 30L);

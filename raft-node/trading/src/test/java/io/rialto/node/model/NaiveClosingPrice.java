@@ -169,7 +169,6 @@ sealed class NaiveClosingPrice permits NaiveFinalPrice {
   void decide(Price price) {
     best = price;
     status = "decided";
-    doubt = "";
     isChosen = true;
   }
 

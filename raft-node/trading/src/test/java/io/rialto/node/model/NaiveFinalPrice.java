@@ -22,6 +22,9 @@ final class NaiveFinalPrice extends NaiveClosingPrice {
     super(rules, closing, stock);
     this.takesFirstTurn = takesFirstTurn;
     Optional.ofNullable(rules.quotes().fetchedLast(stock)).ifPresent(quote -> hear(quote, false));
+    if (takesFirstTurn) {
+      fill();
+    }
   }
 
   @Override

@@ -239,6 +239,7 @@ final class NaiveModel {
     boolean isOutdated = !held.equals(rules.quotes().fetchedLast(symbol));
     closing.ifPresent(price -> price.hear(held, isOutdated));
     if (!isOutdated
+        || (rules.isFormatNine && quote.user().equals("@schedule"))
         || rules
             .standing()
             .anyMatch(order -> order.isNextPrice() && rules.isSameStock(order.symbol(), symbol))) {

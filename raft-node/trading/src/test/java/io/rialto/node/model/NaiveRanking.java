@@ -54,7 +54,6 @@ final class NaiveRanking {
     }
     Collections.sort(times);
     return compared(closing.values, all.storedBefore(closing.number), closing::price)
-        .setPriceTimeMillis(NaiveWarnings.median(times))
         .addAllWarnings(NaiveWarnings.ofClosing(closing.header(), closing.shownPrices(), times))
         .addAllLeftOut(
             closing.accounts.keySet().stream()

@@ -57,7 +57,9 @@ final class NaiveWarnings {
             .setPriceCents(price.getPriceCents())
             .setPriceTimeMillis(price.getPriceTimeMillis())
             .setReason(
-                price.getDoubt().isEmpty() ? doubt(price, closing, times) : price.getDoubt());
+                price.getDoubt().isEmpty() || price.getStatus().equals("decided")
+                    ? doubt(price, closing, times)
+                    : price.getDoubt());
       }
       warnings.add(warning.build());
     }

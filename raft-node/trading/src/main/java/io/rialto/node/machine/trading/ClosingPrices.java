@@ -109,10 +109,13 @@ final class ClosingPrices {
     return find(symbol).flatMap(ClosingStock::best);
   }
 
-  /** Somebody holds the symbol at the closing's beginning. */
+  /**
+   * Somebody holds the symbol at the closing's beginning. Its latest price may have filled an
+   * order.
+   */
   void found(String symbol) {
     if (add(symbol)) {
-      note(symbol, PriceEvidence::awaitingFirstTurn);
+      note(symbol, evidence -> evidence.awaitingFirstTurn().filled());
     }
   }
 

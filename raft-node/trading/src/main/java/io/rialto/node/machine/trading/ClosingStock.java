@@ -74,8 +74,9 @@ record ClosingStock(
     return with(price.toBuilder().setDoubt(doubt));
   }
 
+  /** The doubt stays, because other stocks' warnings depend on it. */
   ClosingStock decidedAt(Listing.Price decided) {
-    return at(decided).endedAs(DECIDED);
+    return at(decided).withDoubt(price.getDoubt()).endedAs(DECIDED);
   }
 
   /** Its price has just come. A split that is running says nothing against it. */

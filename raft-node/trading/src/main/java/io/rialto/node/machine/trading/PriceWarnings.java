@@ -59,7 +59,7 @@ final class PriceWarnings {
    * A stock whose price at the close was missed may have traded until then. Other decided prices
    * stay out, since their time is the close's even on a Sunday.
    */
-  static PriceTimes fetchedTimes(ClosingRows rows, Closing closing) {
+  private static PriceTimes fetchedTimes(ClosingRows rows, Closing closing) {
     LongStream.Builder times = LongStream.builder();
     rows.stocks(
         closing,
@@ -79,7 +79,8 @@ final class PriceWarnings {
   }
 
   /** Of a stored closing's. */
-  static List<PriceWarning> of(ClosingRows rows, Closing closing, PriceTimes others) {
+  static List<PriceWarning> of(ClosingRows rows, Closing closing) {
+    PriceTimes others = fetchedTimes(rows, closing);
     List<PriceWarning> warnings = new ArrayList<>();
     rows.stocks(
         closing,

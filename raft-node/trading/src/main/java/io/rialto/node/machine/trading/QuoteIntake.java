@@ -65,7 +65,10 @@ final class QuoteIntake {
     closing.ifPresent(prices -> prices.quoted(held, isLatest));
     List<String> spellings =
         rows.has(Feature.STOCK_PRICES) ? book.spellingsOf(quote.symbol()) : List.of(quote.symbol());
-    if (isLatest || spellings.stream().anyMatch(book::hasNextPriceOrders)) {
+    boolean isScheduled = quote.user().equals(ClusterNames.SCHEDULE);
+    // An outdated one can become a final price, so the audit log needs it too.
+    boolean mayBeFinal = isScheduled && rows.has(Feature.PRICES_UP_TO_THE_CLOSE);
+    if (isLatest || mayBeFinal || spellings.stream().anyMatch(book::hasNextPriceOrders)) {
       spellings.forEach(spelling -> settlement.beforeQuote(spelling, trail));
       long number = record(quote, held, entry, trail);
       QuoteUse use =
@@ -76,7 +79,7 @@ final class QuoteIntake {
         settlement.afterQuote(held.as(spelling), use, place++, trail);
       }
     }
-    if (quote.user().equals(ClusterNames.SCHEDULE)) {
+    if (isScheduled) {
       closings.pricing(trail).ifPresent(prices -> prices.see(held, isLatest));
     }
   }

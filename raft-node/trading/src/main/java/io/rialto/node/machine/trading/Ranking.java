@@ -57,7 +57,8 @@ public final class Ranking {
     warnings = PriceWarnings.of(state, symbols, times);
     leftOut = List.of();
     heading =
-        heading(previous, baseline, times)
+        heading(previous, baseline)
+            .setPriceTimeMillis(times.medianMillis())
             .setLogIndex(applied.index())
             .setTimeMillis(applied.logTimeMillis())
             .setPriceSource(valuation.priceSource())
@@ -81,11 +82,10 @@ public final class Ranking {
                     whole ->
                         rows.values(whole, value -> ranked.accept(previous.of(value, baseline)))));
     symbols = List.of();
-    PriceTimes times = PriceWarnings.fetchedTimes(rows, closing);
-    warnings = PriceWarnings.of(rows, closing, times);
+    warnings = PriceWarnings.of(rows, closing);
     leftOut = closing.getFinal() ? rows.leftOut(closing) : List.of();
     heading =
-        heading(previous, baseline, times)
+        heading(previous, baseline)
             .setLogIndex(closing.getLogIndex())
             .setTimeMillis(closing.getTimeMillis())
             .setPriceSource(closing.getPriceSource())
@@ -93,12 +93,10 @@ public final class Ranking {
             .build();
   }
 
-  private static RankingPage.Builder heading(
-      Comparison previous, Comparison baseline, PriceTimes times) {
+  private static RankingPage.Builder heading(Comparison previous, Comparison baseline) {
     return RankingPage.newBuilder()
         .setPreviousClosingMillis(previous.timeMillis())
-        .setBaselineClosingMillis(baseline.timeMillis())
-        .setPriceTimeMillis(times.medianMillis());
+        .setBaselineClosingMillis(baseline.timeMillis());
   }
 
   /** Whether it has all accounts of its closing. */
