@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A contest from the invitation to the ranking, in three browsers, one of them a phone's. */
+/** A contest from the invitation to a corrected ranking, in browsers, one of them a phone's. */
 @Tag("full")
 @Tag("suite-console")
 class BrowserContestIT {
@@ -71,6 +71,7 @@ class BrowserContestIT {
         checkRanking(cyd.page());
         assertThat(ann.page().locator("#realized")).hasText(signed(60 * (188 - 200)));
         assertThat(ann.page().locator("#gain")).hasText(signed(40 * (192 - 200)));
+        aCorrectionReachesTheOpenPages(chromium, checkout, invitation);
         assertThat(complaints).isEmpty();
       } finally {
         cli.run("cluster", "down");
@@ -81,6 +82,7 @@ class BrowserContestIT {
   private String organize(LinkedCheckout checkout, ImitatedMarket market)
       throws IOException, InterruptedException {
     checkout.setVariable("FINNHUB_API_KEY", "k3y0fTheImitation");
+    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "9");
     String said =
         checkout.ok(
             "rialto",
@@ -124,7 +126,7 @@ class BrowserContestIT {
   }
 
   private void cydsOrderWaitsThroughTheNightAndAFailover(ImitatedMarket market) {
-    cyd.showSection("Order");
+    cyd.page().getByText("Buy your first stock").click();
     cyd.place("Buy", "Market", "KO", 500, "");
     button(ann.openOrders(), "Cancel limit buy of 10 AAPL at 189.00").click();
     assertThat(ann.openOrders()).containsText("Cancel pending");
@@ -192,6 +194,31 @@ class BrowserContestIT {
         .containsSubsequence(lines);
     assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
     assertThat(Chromium.faults(page)).isEmpty();
+  }
+
+  private void aCorrectionReachesTheOpenPages(
+      Chromium chromium, LinkedCheckout checkout, String invitation) throws IOException {
+    cli.ok("rules", "set", "--source-delay", "1s", "--closes", "now");
+    Page root = chromium.browser().newPage();
+    root.setDefaultTimeout(PATIENCE_MILLIS);
+    root.onPageError(complaints::add);
+    root.navigate(invitation.replaceFirst("#.*", ""));
+    root.fill("[name=user]", "root");
+    root.fill("[name=password]", checkout.read("cluster/root-password").strip());
+    root.click(".log-in .main");
+    assertThat(ann.page().locator("#winner")).containsText("bob");
+    ann.page().click("nav [href='#portfolio']");
+
+    root.getByText("Correct ranking").click();
+    root.getByLabel("New price of AAPL").fill("300");
+    root.getByLabel("Leave out bob").check();
+    root.click("dialog .main");
+
+    assertThat(root.locator("#said")).hasText("The final ranking is corrected.");
+    assertThat(cyd.page().locator("#winner")).containsText("ann");
+    assertThat(cyd.page().locator("#corrected")).isVisible();
+    assertThat(bob.page().locator("#place")).containsText("not ranked");
+    assertThat(ann.page().locator("#gain")).hasText(signed(40 * (300 - 200)));
   }
 
   private static String signed(double figure) {

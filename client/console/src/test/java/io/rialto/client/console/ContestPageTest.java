@@ -1,12 +1,20 @@
 package io.rialto.client.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.rialto.client.console.ScriptedContest.CLOSES;
+import static io.rialto.client.console.ScriptedContest.DAY;
+import static io.rialto.client.console.ScriptedContest.FRIDAY;
+import static io.rialto.client.console.ScriptedContest.HOUR;
+import static io.rialto.client.console.ScriptedContest.OPENS;
+import static io.rialto.client.console.ScriptedContest.THURSDAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.view.Nodes;
@@ -16,17 +24,22 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.QuoteReply;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.Symbols;
+import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.QueryReply;
@@ -35,8 +48,11 @@ import io.rialto.proto.trading.WatchReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +76,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 @Tag("suite-console")
 class ContestPageTest {
-  private static final long DAY = 86_400_000;
   private static final long NOW = System.currentTimeMillis();
 
   /** The source spells the stock differently than its holder. */
@@ -104,6 +119,7 @@ class ContestPageTest {
             .newPage(
                 new Browser.NewPageOptions()
                     .setViewportSize(360, 740)
+                    .setHasTouch(true)
                     .setTimezoneId("America/New_York"));
     page.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
     page.onPageError(complaints::add);
@@ -136,7 +152,7 @@ class ContestPageTest {
         "GetRules",
         rules
             .setDeposits("administrators")
-            .setStartingCashCents(1_000_00)
+            .setStartingCashCents(ScriptedContest.CASH_CENTS)
             .setFills("next-price")
             .setRanking("everyone")
             .build());
@@ -185,7 +201,7 @@ class ContestPageTest {
     replies.put("GetRanking", ranking("ann", "dropped").build());
     open(8, Rules.newBuilder().setClosesMillis(NOW + 9 * DAY), "");
 
-    assertThat(page.locator("#hours")).containsText("in 9 days");
+    assertThat(page.locator("#time-left")).hasText("Time left 9 days");
     assertThat(page.locator("#warnings"))
         .containsText(Pattern.compile("1 held stock.*Dropped.*FB", Pattern.DOTALL));
     assertThat(page.locator("[data-heading=Change]")).hasText("+12.50 ▲2");
@@ -227,10 +243,272 @@ class ContestPageTest {
     assertThat(page.locator("#ranking")).hasText("Final ranking");
     assertThat(page.locator("[data-heading=Account]")).hasText("bob");
     assertThat(page.locator("#warnings")).containsText("administrator: FB (190.00)");
+    page.getByText("Correct ranking").click();
+    assertThat(page.locator("#said")).containsText("needs storage format 9");
     assertThat(download("Download CSV").path()).content().contains("bob");
     assertThat(download("Download all holdings").path()).content().startsWith("user,");
     assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
     assertThat(Chromium.faults(page)).isEmpty();
+  }
+
+  private void answerCall(String call, String json) {
+    page.route("**/call/" + call, route -> route.fulfill(new Route.FulfillOptions().setBody(json)));
+  }
+
+  private void visit(String user, long nowMillis, int storageFormat, String view)
+      throws IOException {
+    String role = user.equals("root") ? "administrator" : "trader";
+    answerCall(
+        "who", "{\"isClosed\": true, \"user\": \"%s\", \"role\": \"%s\"}".formatted(user, role));
+    // Playwright's imitation of a socket throws if it is closed early, as after a login.
+    page.addInitScript("WebSocket = undefined");
+    answerCall("account", "{\"messages\": [" + ScriptedContest.account(nowMillis) + "]}");
+    open(storageFormat, ScriptedContest.rules(), view);
+  }
+
+  /** On a laptop and on a phone. {@code -Drialto.screenshots=FOLDER} keeps pictures. */
+  private void checkScreen(String name) throws IOException {
+    String folder = System.getProperty("rialto.screenshots");
+    for (int width : new int[] {1366, 360}) {
+      page.setViewportSize(width, 740);
+      if (folder != null) {
+        page.screenshot(
+            new Page.ScreenshotOptions().setPath(Path.of(folder, name + "-" + width + ".png")));
+      }
+      assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
+    }
+    assertThat(Chromium.faults(page)).isEmpty();
+  }
+
+  @Test
+  void beforeTheOpenAStudentSeesWhenItIsAndOneFirstStep() throws IOException {
+    replies.put("GetRanking", ScriptedContest.ranking(200_00, 0).build());
+    visit("gus", OPENS - 4 * DAY, 9, "");
+
+    assertThat(page.locator(".scoreboard dl > div"))
+        .hasText(new String[] {"Trading opens in 4 days", "Traders 20"});
+    assertThat(page.locator("nav a")).hasText(new String[] {"Trade", "Ranking"});
+    assertThat(page.innerText("main")).containsOnlyOnce("100,000.00");
+    checkScreen("before");
+    page.getByText("Look up a stock").click();
+    assertThat(page.getByLabel("Symbol to add")).isFocused();
+    assertThat(page.locator(".first-step")).isHidden();
+    page.keyboard().type("$aapl\n");
+    assertThat(sent().getSymbol()).isEqualTo("AAPL");
+    page.navigate(server.address() + "#cluster");
+    assertThat(page.locator(".verdict")).isVisible();
+  }
+
+  @Test
+  void onAnEveningAStudentSeesTheDaysChangeAndNoWarning() throws IOException {
+    RankingPage.Builder ranking = ScriptedContest.ranking(206_00, THURSDAY).setWarningsTotal(1);
+    ranking.addWarningsBuilder().setSymbol("AAPL").setReason("stale").setMarketClosed(true);
+    ValueHistory values = ScriptedContest.values(206_00, THURSDAY).build();
+    replies.put("GetRanking", ranking.build());
+    replies.put("ListValues", values);
+    replies.put("GetPortfolio", ScriptedContest.portfolio(206_00, THURSDAY).build());
+    answerCall(
+        "prices",
+        values.getValuesList().stream()
+            .map(
+                value ->
+                    "["
+                        + value.getTimeMillis()
+                        + ", \""
+                        + (200 + value.getPortfolio().getProfitCents() / 300_00)
+                        + "\"]")
+            .toList()
+            .toString());
+    visit("gus", THURSDAY + 3 * HOUR, 9, "");
+
+    assertThat(page.locator("#place")).hasText("Your rank 15th of 20");
+    assertThat(page.locator("#value-chart")).containsText("+390.00 since Wed 17:00");
+    assertThat(page.locator(".summary")).containsText("prices at Thu 16:00");
+    assertThat(page.locator(".price-chart .time"))
+        .hasText(new String[] {"1 Apr", "2 May", "17 Apr"});
+    assertThat(page.locator(".old")).hasCount(0);
+    page.locator(".value-chart .plot").tap(new Locator.TapOptions().setPosition(1, 40));
+    assertThat(page.locator(".readout")).hasText("99,520.00 on 1 Apr, 17:00");
+    checkScreen("evening");
+
+    page.click("nav [href='#ranking']");
+    assertThat(page.locator("#priced-at")).hasText("Prices at Thu 16:00");
+    assertThat(page.locator("#warnings, .old")).hasCount(0);
+    assertThat(page.locator("tr:has(.you) [data-heading=Change]")).hasText("+390.00 ▲1");
+    assertThat(page.locator(".you")).isInViewport();
+    assertThat(page.getByText("maya")).isInViewport();
+    checkScreen("evening-ranking");
+  }
+
+  private void storeFinal(int storageFormat, long priceCents, int corrections) {
+    ClosingPage.Builder closing = ScriptedContest.closing("stored");
+    closing
+        .getClosingBuilder()
+        .setCorrections(corrections)
+        .setCorrectedMillis(corrections == 0 ? 0 : CLOSES + DAY);
+    ValueHistory.Builder values = ScriptedContest.values(priceCents, FRIDAY);
+    if (storageFormat >= 9) {
+      values.setFinalPortfolio(ScriptedContest.portfolio(priceCents, FRIDAY));
+    }
+    replies.put("ListValues", values.build());
+    replies.put(
+        "final",
+        ScriptedContest.ranking(priceCents, FRIDAY).setClosing(closing.getClosing()).build());
+    replies.put("GetClosing", closing.build());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 9})
+  void afterTheCloseEveryFigureIsFinalAndNothingOffersToTrade(int storageFormat)
+      throws IOException {
+    storeFinal(storageFormat, 210_00, 0);
+    replies.put("GetPortfolio", ScriptedContest.portfolio(206_00, FRIDAY + 3 * DAY).build());
+    visit("gus", CLOSES + 3 * DAY, storageFormat, "#trade");
+
+    assertThat(page.locator("#winner")).hasText("Winner maya");
+    assertThat(page.locator("tr:has(.you)")).containsText("103,000.00");
+    page.click("nav [href='#portfolio']");
+    assertThat(page.locator("#total")).hasText("103,000.00");
+    assertThat(page.locator("main")).not().containsText(Pattern.compile("206.00|101,800|Sell|Buy"));
+    assertThat(page.locator("main form")).hasCount(0);
+    assertThat(page.locator(".holdings").getByText("210.00")).hasCount(storageFormat == 8 ? 0 : 1);
+    checkScreen("after-portfolio-" + storageFormat);
+    if (storageFormat == 9) {
+      storeFinal(storageFormat, 211_00, 1);
+      assertThat(page.locator("#corrected")).containsText("corrected on 11 May, 16:05");
+      assertThat(page.locator("#total")).hasText("103,300.00");
+      page.click("nav [href='#ranking']");
+      assertThat(page.locator("tr:has(.you)")).containsText("103,300.00");
+      checkScreen("after");
+    }
+  }
+
+  @Test
+  void aSetOfPricesIsAcceptedInOneStepAndAHaltOffersItsSplit() throws IOException {
+    ClosingPage.Builder closing = ScriptedContest.closing("pricing");
+    closing.getClosingBuilder().setWaitingSymbols(7);
+    for (ClosingPrice.Builder price : closing.getPricesBuilderList()) {
+      price
+          .setProblem("AFTER_CLOSE")
+          .setPriceTimeMillis(FRIDAY + 66 * HOUR)
+          .setPreviousPriceCents(price.getPriceCents() - 4_00)
+          .setPreviousPriceTimeMillis(FRIDAY);
+    }
+    closing.getPricesBuilder(2).setProblem("UNKNOWN_SYMBOL");
+    closing.getPricesBuilder(3).setProblem("OLDER_THAN_FILL");
+    closing.getPricesBuilder(6).setProblem("SYMBOL_HALTED").setPriceCents(49_51);
+    HaltPage.Builder halts = HaltPage.newBuilder();
+    halts
+        .addHaltsBuilder()
+        .setSymbol("NVDA")
+        .setReason("move")
+        .setSinceMillis(FRIDAY)
+        .setFromPriceCents(100_00)
+        .setToPriceCents(49_51);
+    replies.put("ListHalts", halts.build());
+    replies.put("GetClosing", closing.build());
+    replies.put("GetRanking", ScriptedContest.ranking(210_00, FRIDAY).build());
+    visit("root", CLOSES + 3 * DAY, 9, "");
+
+    assertThat(page.locator(".price-sets tbody th"))
+        .hasText(new String[] {"AAPL", "AMZN", "MSFT", "NFLX"});
+    assertThat(page.locator(".price-sets td"))
+        .containsText(new String[] {"206.00 10 May", "210.00 13 May"});
+    assertThat(page.locator("#closing li"))
+        .containsText(new String[] {"FB has been dropped", "KO has filled an order"});
+    assertThat(page.locator("#closing tr:has-text('Resume')")).containsText("100.00 → 49.51");
+    checkScreen("admin-waiting");
+    page.getByText("Accept previous prices").click();
+    assertThat(sent())
+        .isEqualTo(
+            Commands.call(
+                "root", CorrectRankingRequest.newBuilder().setAccept("previous").build()));
+
+    page.getByLabel("Decide price of NVDA").click();
+    assertThat(page.locator("dialog")).containsText("enter the split instead");
+    page.keyboard().press("Escape");
+    node.requests.clear();
+    page.getByLabel("Split NVDA").click();
+    page.getByLabel("Ratio").fill("2:1");
+    page.getByText("Continue").click();
+    page.click("dialog[aria-label='Split NVDA 2:1?'] .main");
+    assertThat(SplitSymbolRequest.parseFrom(sent().getCall().getBody()).getNewShares())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void pricesAndUsersAreCorrectedAsOneChange() throws IOException {
+    ClosingPage closing = ScriptedContest.closing("stored").build();
+    RankingPage.Builder ranking =
+        ScriptedContest.ranking(210_00, FRIDAY).setClosing(closing.getClosing());
+    ranking.addWarningsBuilder().setSymbol("NFLX").setReason("unconfirmed");
+    ranking.addWarningsBuilder().setSymbol("NVDA").setReason("split");
+    replies.put("final", ranking.setWarningsTotal(2).addLeftOut("carol").build());
+    replies.put("GetClosing", closing);
+    visit("root", CLOSES + DAY, 9, "");
+    assertThat(page.locator("#warnings p"))
+        .containsText(new String[] {"fetching stopped", "price of a new share"});
+
+    page.getByText("Correct ranking").click();
+    page.getByLabel("New price of NFLX").fill("$900");
+    page.getByLabel("New price of FB").fill("0");
+    page.getByLabel("Leave out bob2").check();
+    page.getByLabel("Put back carol").check();
+    checkScreen("admin-correct");
+    page.getByLabel("New price of KO").fill("-1");
+    page.click("dialog .main");
+    assertThat(page.locator("dialog .fault")).containsText("KO: ");
+    page.getByLabel("New price of KO").clear();
+    page.click("dialog .main");
+
+    CorrectRankingRequest.Builder expected =
+        CorrectRankingRequest.newBuilder().addLeaveOut("bob2").addPutBack("carol");
+    expected.addPricesBuilder().setSymbol("NFLX").setPriceCents(900_00);
+    expected.addPricesBuilder().setSymbol("FB").setPriceCents(0);
+    assertThat(sent()).isEqualTo(Commands.call("root", expected.build()));
+  }
+
+  /** What a function of the page returns for each text, or "refused" if it throws. */
+  private List<String> parsed(String module, String function, List<String> texts) {
+    Object results =
+        page.evaluate(
+            """
+        async ([module, name, texts]) => {
+          const parse = (await import(module))[name];
+          return texts.map((text) => { try { return parse(text); } catch { return "refused"; } });
+        }
+        """,
+            List.of(module, function, texts));
+    return ((List<?>) results).stream().map(Object::toString).toList();
+  }
+
+  @Test
+  void aTimeOfDayIsLocalAndASuggestedNameIsValid() throws IOException {
+    page.clock().setFixedTime(THURSDAY);
+    open(8, Rules.newBuilder(), "#rules");
+    Random random = new Random(1);
+    List<LocalTime> times = random.ints(200, 0, 1440).mapToObj(LocalTime.MIN::plusMinutes).toList();
+    for (String pattern : List.of("HH:mm", "h:mm a", "hh:mma")) {
+      List<String> typed =
+          times.stream().map(DateTimeFormatter.ofPattern(pattern, Locale.US)::format).toList();
+      assertThat(parsed("/time-of-day.js", "parseTimeOfDay", typed))
+          .isEqualTo(times.stream().map(time -> time + "-04:00").toList());
+    }
+    assertThat(
+            parsed(
+                "/time-of-day.js",
+                "parseTimeOfDay",
+                List.of("24:00", "13:00 PM", "16", "16:60", "16:30+15:00")))
+        .containsOnly("refused");
+
+    assertThat(parsed("/account.js", "userFault", List.of("José O’Neil")).get(0))
+        .endsWith("Try Jose_O'Neil");
+    List<String> names =
+        Stream.generate(() -> "é" + new String(random.ints(99, 1, 0x250).toArray(), 0, 99))
+            .limit(200)
+            .toList();
+    assertThat(parsed("/account.js", "userFault", names))
+        .allMatch(fault -> CommandShape.checkUser(fault.replaceFirst(".* Try ", "")).isEmpty());
   }
 
   private Download download(String button) {
@@ -242,6 +520,10 @@ class ContestPageTest {
     open(8, Rules.newBuilder().setOpensMillis(DAY + 1_234), "#rules");
 
     page.getByLabel("Closes").fill("2030-04-12T16:05");
+    page.getByLabel("Daily closing").fill("4:30");
+    page.getByText("Save rules").click();
+    assertThat(page.locator("#said")).containsText("Daily closing: Enter a time such as");
+    assertThat(page.locator("form[data-paused]")).hasCount(0);
     page.getByLabel("Daily closing").fill("17:00-05:00");
     page.getByText("Save rules").click();
     page.click("dialog .main");
@@ -276,7 +558,7 @@ class ContestPageTest {
 
     assertThat(page.locator(".value-chart"))
         .containsText("2 closings and now, low 990.00, high 1,025.00");
-    assertThat(page.locator(".ticket .fault"))
+    assertThat(page.locator(".ticket .next"))
         .hasText(Pattern.compile("Trading opens on .*, in 4 days"));
     assertThat(page.locator(".ticket .main")).isDisabled();
   }
@@ -287,7 +569,7 @@ class ContestPageTest {
     openAccount(8, Rules.newBuilder());
     page.locator(".sections").getByText("Order").click();
     page.check("[name=side][value=SELL]");
-    page.fill(".ticket [name=symbol]", "NYSE:BRK/B");
+    page.fill(".ticket [name=symbol]", "$nyse:BRK/B");
     page.getByText("Sell all 7").click();
     assertThat(page.locator("#estimate")).hasText("2,800.00");
     assertThat(page.locator(".ticket .caution")).containsText("has dropped NYSE:BRK/B");
@@ -316,7 +598,7 @@ class ContestPageTest {
     page.click("nav [href='#ranking']");
     assertThat(page.locator(".ranking")).containsText("No accounts yet");
     page.click("nav [href='#rules']");
-    assertThat(page.getByLabel("Starting cash")).hasValue("1,000.00");
+    assertThat(page.getByLabel("Starting cash")).hasValue("100,000.00");
     assertThat(page.getByLabel("Closes")).hasCount(0);
     page.click("nav [href='#cluster']");
     assertThat(page.locator("#fetched")).hasText("9");

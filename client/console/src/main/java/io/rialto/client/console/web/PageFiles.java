@@ -69,6 +69,10 @@ public final class PageFiles {
           "users.js",
           "closing.js",
           "contest.js",
+          "correction.js",
+          "scoreboard.js",
+          "standings.js",
+          "time-of-day.js",
           "stocks.js",
           "value-chart.js",
           "warnings.js",
@@ -82,6 +86,7 @@ public final class PageFiles {
     put("/", "text/html; charset=utf-8", "page/index.html");
     put("/admin.css", STYLE, "page/admin.css");
     put("/console.css", STYLE, "page/console.css");
+    put("/contest.css", STYLE, "page/contest.css");
     put("/trade.css", STYLE, "page/trade.css");
     put("/trade-layout.css", STYLE, "page/trade-layout.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");

@@ -20,9 +20,14 @@ export function onRefusal(listener) {
   whenRefused = listener;
 }
 
-/** @param {string} name @returns {string} why it is no user id; empty if it is one */
-export const userFault = (name) =>
-  /^[!-+\--~]{0,64}$/u.test(name) ? "" : "Use up to 64 ASCII letters, digits and signs, without a space or comma.";
+export const NAME_RULE = "Use up to 64 letters, digits and signs of an English keyboard, without a space, comma or accent.";
+
+/** @param {string} name @returns {string} why it is no user id, with a similar one that is; empty if it is one */
+export function userFault(name) {
+  if (/^[!-+\--~]{0,64}$/u.test(name)) return "";
+  const words = name.normalize("NFKD").replace(/[‘’]/gu, "'").replace(/[^\s!-~]/gu, "").match(/[^\s,]+/gu);
+  return words ? `${NAME_RULE} Try ${words.join("_").slice(0, 64)}` : NAME_RULE;
+}
 
 /** Shows an account from now on. @param {string} person empty for none */
 export function open(person) {

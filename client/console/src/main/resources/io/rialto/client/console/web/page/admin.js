@@ -16,15 +16,14 @@ export function tell(news) {
   say(ORIGIN, news instanceof Error ? news.message : String(news));
 }
 
-/** @param {unknown} panels */
-export const adminPage = (panels) =>
-  html`<div class="admin">
-    ${panels}
-    <div id="said">
-      <div><p role="status">${state.said[ORIGIN] ?? ""}</p>${outcome(ORIGIN)}</div>
-      <button class="dismiss" aria-label="Dismiss" @click=${() => tell("")}></button>
-    </div>
+export const latestOutcome = () =>
+  html`<div id="said">
+    <div><p role="status">${state.said[ORIGIN] ?? ""}</p>${outcome(ORIGIN)}</div>
+    <button class="dismiss" aria-label="Dismiss" @click=${() => tell("")}></button>
   </div>`;
+
+/** @param {unknown} panels */
+export const adminPage = (panels) => html`<div class="admin">${panels} ${latestOutcome()}</div>`;
 
 /** @param {string} name its class @param {string} title @param {unknown} content */
 export const panel = (name, title, content) => html`<section class="panel ${name}" aria-label=${title}><h2>${title}</h2>${content}</section>`;

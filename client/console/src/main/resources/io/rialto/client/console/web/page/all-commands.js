@@ -8,6 +8,7 @@ import { once, submit } from "./gesture.js";
 import { place } from "./link.js";
 import { send, showEvent } from "./orders.js";
 import { say, state, submitted, typing } from "./state.js";
+import { typedSymbol } from "./stocks.js";
 
 /** @typedef {import("./state.js").Sent} Sent */
 
@@ -17,7 +18,7 @@ const amountField = () =>
 const symbolField = () =>
   html`<label>Symbol
     <input name="symbol" autocomplete="off" spellcheck="false" size="7" maxlength="20" required
-      pattern="[A-Za-z0-9^][A-Za-z0-9.\\-:\\/^&amp;]*" title="A ticker, such as IBM">
+      pattern="[$]?[A-Za-z0-9^][A-Za-z0-9.\\-:\\/^&amp;]*" title="A ticker, such as IBM">
   </label>`;
 
 function answers() {
@@ -85,5 +86,5 @@ async function submitAny(event) {
     if (input.type === "text") input.value = "";
   });
   const file = command === "DUMPLOG" ? "audit-log.xml" : "";
-  await send({ command, user: everybody ? "" : state.person, symbol, amount: figure.amount, filename: file }, "all");
+  await send({ command, user: everybody ? "" : state.person, symbol: typedSymbol(symbol), amount: figure.amount, filename: file }, "all");
 }

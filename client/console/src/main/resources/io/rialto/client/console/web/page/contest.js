@@ -4,15 +4,16 @@ import { rules } from "./calls.js";
 import { moment, period } from "./profit.js";
 import { state } from "./state.js";
 
-const opens = () => Number(rules()?.opensMillis ?? 0);
-const closes = () => Number(rules()?.closesMillis ?? 0);
+export const opens = () => Number(rules()?.opensMillis ?? 0);
+export const closes = () => Number(rules()?.closesMillis ?? 0);
 
 /** Log time comes with an account. Without one, the console's clock stands in, and never the browser's. */
-const now = () => (state.isAccountThere ? logTime() : (state.frames.at(-1)?.timeMillis ?? 0));
+export const now = () => (state.isAccountThere ? logTime() : (state.frames.at(-1)?.timeMillis ?? 0));
 
 /** Trading is bounded in time, or everybody gets the same cash and no more. */
 export const isContest = () => opens() + closes() > 0 || (rules()?.deposits === "administrators" && Number(rules()?.startingCashCents) > 0);
 
+export const hasOpened = () => now() >= opens();
 export const hasClosed = () => closes() > 0 && now() > closes();
 
 /** @param {number} millis a time to come */
@@ -23,6 +24,3 @@ export function hoursFault() {
   if (hasClosed()) return `The contest closed on ${moment(closes())}.`;
   return now() < opens() ? `Trading opens on ${ahead(opens())}.` : "";
 }
-
-/** @returns {string} empty if trading is open and has no end */
-export const hours = () => `${hoursFault()} ${closes() > now() ? `The contest closes on ${ahead(closes())}.` : ""}`.trim();

@@ -1,6 +1,6 @@
 // Who the viewer is: logs in and out, signs up, and sets a password with a code.
 import { html } from "./lit-html.js";
-import { open, userFault } from "./account.js";
+import { NAME_RULE, open, userFault } from "./account.js";
 import { Busy, HOME, Refused, ask, place } from "./link.js";
 import { change, say, state, submitted } from "./state.js";
 
@@ -114,9 +114,10 @@ export async function logOut() {
   location.reload();
 }
 
-const nameField = () =>
+const nameField = (hint = "") =>
   html`<label>Name
     <input name="user" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="64" required>
+    ${hint && html`<small>${hint}</small>`}
   </label>`;
 
 /** @param {string} label @param {string} kind as browsers' password keepers know it */
@@ -142,7 +143,7 @@ export function logIn() {
       ? html`<details>
           <summary>New here</summary>
           <form @submit=${entry("sign-up")}>
-            ${nameField()} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()}
+            ${nameField(NAME_RULE)} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()}
             ${button("Sign up")}
           </form>
         </details>`
@@ -191,7 +192,7 @@ export function join() {
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form name="join" @submit=${entry("join")}>
       <input type="hidden" name="secret" value=${invitationInAddress()}>
-      ${nameField()} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()} ${button("Join", "main")}
+      ${nameField(NAME_RULE)} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()} ${button("Join", "main")}
     </form>
     <p>Joined already? <a href="#trade">Log in</a></p>
   </section>`;

@@ -3,6 +3,7 @@ import { html } from "./lit-html.js";
 import { mayTrade, pendingOf, secondsLeft, standingOf } from "./account.js";
 import { money } from "./amounts.js";
 import { call } from "./calls.js";
+import { hasClosed } from "./contest.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
 import { orderStatus, pendingEnd } from "./order-status.js";
@@ -61,7 +62,7 @@ function unconfirmed(side, order) {
     note: `${money(order.amount)} in all`,
     status: html`Unconfirmed <small>${secondsLeft(order)} s left</small>`,
     cancel: isOff ? null : (origin) => send(ending("CANCEL", side, order), origin),
-    review: action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${name}` }),
+    review: hasClosed() ? "" : action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${name}` }),
     reserves: true,
   };
 }

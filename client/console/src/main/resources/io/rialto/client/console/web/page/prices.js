@@ -1,15 +1,17 @@
 // What is known of a symbol's price: its past, and why it cannot fill an order.
 import { html } from "./lit-html.js";
-import { keepQuote } from "./account.js";
+import { keepQuote, logTime } from "./account.js";
 import { halts, hasTypedCalls, polled, query, rules } from "./calls.js";
 import { Refused, ask } from "./link.js";
 import { send } from "./orders.js";
+import { DAY_MILLIS, OLD_PRICE_MILLIS, priceAge, recentMoment } from "./profit.js";
 import { state } from "./state.js";
 import { quoteKeys, quoteOf, stockOf } from "./stocks.js";
 
 const AGAIN_MILLIS = 30_000;
 const MINUTE_MILLIS = 60_000;
 const SEEN_MAX = 300;
+const MARKET_CLOSED_DAYS_MAX = 5;
 
 /** The log's history is coarser than the quotes that arrive while a symbol is shown. */
 let seen = { key: "", prices: /** @type {Map<number, string>} */ (new Map()) };
@@ -42,6 +44,15 @@ export function unusableReason(symbol) {
     });
   return polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`).value?.unusableReason ?? "";
 }
+
+/** Whether the source still gave this price long after its time. @param {string} symbol @param {number} millis the price's time */
+export function isMarketClosed(symbol, millis) {
+  const last = quoteOf(symbol);
+  return last?.time === millis && last.fetchedAt - millis >= OLD_PRICE_MILLIS && logTime() - millis < MARKET_CLOSED_DAYS_MAX * DAY_MILLIS;
+}
+
+/** A closed market is no warning. @param {string} symbol @param {number} millis the price's time */
+export const priceTime = (symbol, millis) => (isMarketClosed(symbol, millis) ? `at ${recentMoment(millis, logTime())}` : priceAge(logTime() - millis));
 
 /** Whether the source has answered, since the last price, that it has none. @param {string} symbol */
 export const isDropped = (symbol) => !["", "SYMBOL_HALTED", "NO_SOURCE_TIME", "SOURCE_TIME_AHEAD"].includes(unusableReason(symbol));

@@ -42,3 +42,8 @@ const MOMENT = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short"
 
 /** @param {string | number} millis since 1970 */
 export const moment = (millis) => MOMENT.format(Number(millis));
+
+const WEEKDAY = new Intl.DateTimeFormat("en-GB", { weekday: "short", hour: "2-digit", minute: "2-digit" });
+
+/** "Thu 16:00", while that can mean only one day. @param {string | number} millis @param {number} nowMillis */
+export const recentMoment = (millis, nowMillis) => (nowMillis - Number(millis) < 6 * DAY_MILLIS ? WEEKDAY : MOMENT).format(Number(millis));

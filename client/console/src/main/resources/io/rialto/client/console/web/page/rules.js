@@ -7,6 +7,7 @@ import { action, once, submit } from "./gesture.js";
 import { isSending, newRequestId } from "./orders.js";
 import { MONEY, actor, settings } from "./settings.js";
 import { submitted } from "./state.js";
+import { typedSymbol } from "./stocks.js";
 import { table } from "./table.js";
 import { droppedStocks } from "./warnings.js";
 
@@ -96,7 +97,7 @@ function form(name, verb, step, ...fields) {
     const { symbol = "", ...typed } = submitted(event);
     tell("");
     try {
-      if (await step({ ...typed, symbol: symbol.toUpperCase() })) element.reset();
+      if (await step({ ...typed, symbol: typedSymbol(symbol) })) element.reset();
     } catch (failure) {
       tell(failure);
     }
@@ -113,16 +114,36 @@ function prepare(name, symbol, next) {
   element[next].focus();
 }
 
-/** @param {Halt} halted */
-function haltRow(halted) {
+const splitFields = () => [
+  field("Ratio, new:old", "ratio", { placeholder: "10:1" }),
+  field("Price for fractions", "price", { placeholder: "optional", isRequired: false }),
+];
+
+/** Uses the tab's form, or a dialog on a tab that has none. @param {string} symbol */
+async function enterSplit(symbol) {
+  if (document.forms.namedItem("split")) {
+    prepare("split", symbol, "ratio");
+    return;
+  }
+  tell("");
+  const typed = await confirmed(`Enter the split of ${symbol}`, splitFields(), "Continue");
+  if (typed) await split({ ...typed, symbol }).catch(tell);
+}
+
+/** @param {Halt[]} halted @param {(symbol: string) => unknown} otherAction */
+export const haltTable = (halted, otherAction = () => "") =>
+  table(["Symbol", "Reason", "Since", "#Actions"], halted, ({ symbol }) => symbol, (each) => haltRow(each, otherAction(each.symbol)), "No symbol is halted.");
+
+/** @param {Halt} halted @param {unknown} otherAction */
+function haltRow(halted, otherAction) {
   const { symbol, reason, sinceMillis, fromPriceCents, toPriceCents, actionId } = halted;
   const isOff = actionId !== "";
   return [
     symbol,
     reason === "move" ? `${MONEY.write(fromPriceCents)} → ${MONEY.write(toPriceCents)}` : (REASONS.get(reason) ?? reason),
     when(Number(sinceMillis)),
-    html`${reason === "delisted" ? "" : action("Split", () => prepare("split", symbol, "ratio"), { isOff, label: `Split ${symbol}` })}
-    ${action("Resume", () => resume(halted), { isOff, label: `Resume ${symbol}` })}`,
+    html`${reason === "delisted" ? "" : action("Split", () => enterSplit(symbol), { isOff, label: `Split ${symbol}` })}
+    ${action("Resume", () => resume(halted), { isOff, label: `Resume ${symbol}` })} ${otherAction}`,
   ];
 }
 
@@ -154,21 +175,14 @@ export function rulesTab() {
         ${panel(
           "halts",
           "Halts",
-          html`${table(["Symbol", "Reason", "Since", "#Actions"], halts(), ({ symbol }) => symbol, haltRow, "No symbol is halted.")}
+          html`${haltTable(halts())}
           ${form("halt", "Halt", halt, field("Symbol to halt", "symbol"))}`,
         )}
         ${dropped()}
         ${panel(
           "new-action",
           "Split, settle or reset",
-          html`${form(
-            "split",
-            "Split",
-            split,
-            field("Symbol to split", "symbol"),
-            field("Ratio, new:old", "ratio", { placeholder: "10:1" }),
-            field("Price for fractions", "price", { placeholder: "optional", isRequired: false }),
-          )}
+          html`${form("split", "Split", split, field("Symbol to split", "symbol"), splitFields())}
           ${form("settle", "Settle", settle, field("Delisted symbol", "symbol"), field("Price per share", "price"))}
           ${form("reset", "Reset", reset, field("Account to reset", "user"))}`,
         )}

@@ -8,6 +8,7 @@ import { confirmed } from "./dialog.js";
 import { once, submit } from "./gesture.js";
 import { state, submitted } from "./state.js";
 import { hasFormat8 } from "./stocks.js";
+import { parseTimeOfDay } from "./time-of-day.js";
 
 /**
  * @typedef {import("./calls.js").Rules} Rules
@@ -62,8 +63,8 @@ const MOMENT = {
   },
 };
 
-/** The cluster checks it, and answers with an example. @type {Format} */
-const TIME_OF_DAY = { isRequired: false, write: String, read: (typed) => typed || "off" };
+/** @type {Format} */
+const TIME_OF_DAY = { isRequired: false, write: String, read: parseTimeOfDay };
 
 /** @param {string[]} choices @returns {Format} */
 const oneOf = (...choices) => ({ write: String, read: String, choices });
@@ -88,7 +89,7 @@ const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const HOURS = [
   ["opensMillis", "Opens", MOMENT, `${ZONE} time; empty for no start`],
   ["closesMillis", "Closes", MOMENT, `${ZONE} time; empty for no end`],
-  ["dailyClosing", "Daily closing", TIME_OF_DAY, "Such as 22:00Z or 17:00-05:00, or off"],
+  ["dailyClosing", "Daily closing", TIME_OF_DAY, "Such as 4:30 PM in your time zone, 22:00Z, or off"],
 ];
 
 const offered = () => (hasFormat8() ? [...HOURS, ...SETTINGS] : SETTINGS);
@@ -120,6 +121,7 @@ async function save(event, current) {
   tell(lines.length === 0 ? "No rule has changed." : "");
   const body = html`<dl class="facts">${lines}</dl>
     ${request.closesMillis && hasClosed() ? html`<p class="caution">This reopens the contest, and withdraws its final ranking.</p>` : ""}
+    ${request.dailyClosing?.includes(":") ? html`<p class="note">The daily closing keeps this offset from UTC when the clocks change.</p>` : ""}
     ${request.fills === "next-price" ? html`<p class="caution">Open orders and armed triggers will be canceled.</p>` : ""}`;
   if (lines.length > 0 && (await confirmed("Change the rules?", body, "Change rules"))) {
     await call("SetRules", actor(), request, ORIGIN, () => "The rules are saved.");

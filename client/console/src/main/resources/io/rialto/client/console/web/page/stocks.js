@@ -16,6 +16,12 @@ export function stockOf(symbol) {
 /** Closings, firm market orders, and one price for a stock. */
 export const hasFormat8 = () => state.frames.some(({ storageFormat }) => storageFormat >= 8);
 
+/** Corrections of the final ranking. */
+export const hasFormat9 = () => state.frames.some(({ storageFormat }) => storageFormat >= 9);
+
+/** People also write a ticker as $aapl. @param {string} typed */
+export const typedSymbol = (typed) => typed.trim().replace(/^\$/u, "").toUpperCase();
+
 /** A quote is kept under both, because it can arrive before the storage format is known. @param {string} symbol */
 export const quoteKeys = (symbol) => [symbol, `stock ${stockOf(symbol)}`];
 

@@ -3,39 +3,53 @@ import { html } from "./lit-html.js";
 import { mayBreak, operations } from "./break.js";
 import { awaitsRules, hasTypedCalls } from "./calls.js";
 import { cluster } from "./cluster.js";
-import { isContest } from "./contest.js";
+import { hasClosed, isContest } from "./contest.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
-import { ranking, seesRanking } from "./ranking.js";
+import { ranking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
+import { seesRanking } from "./standings.js";
 import { isAdministrator, isOperator, state } from "./state.js";
 import { trade } from "./trade.js";
 import { users } from "./users.js";
 
 /** @typedef {{ view: string, show: () => unknown }} View */
 
+const CONNECTING = { view: "", show: () => html`<p class="empty">Connecting…</p>` };
+
+const isTrader = () => state.who?.role === "trader";
+
+/** A trader's tabs depend on the rules. */
+const awaitsPhase = () => isTrader() && (state.frames.length === 0 || awaitsRules()) && state.frames.at(-1)?.verdict.level !== "trouble";
+
+/** It has another address after the close, so that a bookmark of Trade leads to the final ranking. */
+const accountTab = () =>
+  isTrader() && hasClosed() ? { view: "portfolio", name: "Portfolio", show: trade } : { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade };
+
 /** @returns {(View & { name: string })[]} */
 export const tabs = () =>
   [
-    { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade, isOffered: true },
+    { ...accountTab(), isOffered: true },
     { view: "ranking", name: "Ranking", show: ranking, isOffered: seesRanking() },
     { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
     { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
-    { view: "cluster", name: "Cluster", show: cluster, isOffered: true },
+    { view: "cluster", name: "Cluster", show: cluster, isOffered: !awaitsPhase() && !(isTrader() && isContest()) },
     { view: "break", name: mayBreak() ? "Break it" : "Operations", show: operations, isOffered: isOperator() },
   ].filter(({ isOffered }) => isOffered);
 
 /** @returns {View} the tab in the address if it is offered, else the visitor's first page */
 export function currentView() {
   const { who, view } = state;
+  if (view === "cluster") return { view, show: cluster };
+  if (awaitsPhase()) return CONNECTING;
   const asked = tabs().find((tab) => tab.view === view);
   if (asked) return asked;
   if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
   if (isAnonymous()) return { view: "trade", show: logIn };
   if (who?.isClosed && view === "password") return { view, show: changePassword };
-  if (who?.role === "trader") return { view: "trade", show: trade };
+  if (isTrader()) return hasClosed() && seesRanking() ? { view: "ranking", show: ranking } : accountTab();
   if (isAdministrator() && isContest()) return { view: "ranking", show: ranking };
   const isUndecided = who === null || (who.isClosed && isAdministrator() && awaitsRules());
   // While no node can identify the visitor, the cluster page says why.
-  if (isUndecided && state.frames.at(-1)?.verdict.level !== "trouble") return { view: "", show: () => html`<p class="empty">Connecting…</p>` };
+  if (isUndecided && state.frames.at(-1)?.verdict.level !== "trouble") return CONNECTING;
   return { view: "cluster", show: cluster };
 }

@@ -4,6 +4,7 @@ import { repeat } from "./directives/repeat.js";
 import { hasOrderTerms, logTime } from "./account.js";
 import { money, moneyOfCents } from "./amounts.js";
 import { hasTypedCalls } from "./calls.js";
+import { hasOpened } from "./contest.js";
 import { estimate, isInShares, sellable } from "./estimate.js";
 import { whole } from "./figures.js";
 import { once, submit } from "./gesture.js";
@@ -14,7 +15,7 @@ import { fetchQuote, isDropped, isNextPrice } from "./prices.js";
 import { DAY_MILLIS } from "./profit.js";
 import { reviewPanel, showReview } from "./review.js";
 import { change, state } from "./state.js";
-import { heldSpelling, quoteOf } from "./stocks.js";
+import { heldSpelling, quoteOf, typedSymbol } from "./stocks.js";
 
 /** @typedef {import("./state.js").Ticket} Ticket */
 
@@ -37,7 +38,7 @@ function edited(event) {
   const { name, value } = /** @type {HTMLInputElement} */ (event.target);
   // An amount typed before an upgrade must not become shares after it.
   if (name === "quantity" && !hasOrderTerms()) fillTicket({ unit: "amount" });
-  fillTicket({ [name]: name === "symbol" ? value.trim().toUpperCase() : value });
+  fillTicket({ [name]: name === "symbol" ? typedSymbol(value) : value });
 }
 
 export function ticket() {
@@ -115,7 +116,7 @@ function form(order) {
     </dl>
     <div aria-live="polite">
       ${isDropped(order.symbol) ? html`<p class="caution">The price source has dropped ${order.symbol}. It may be renamed or delisted.</p>` : ""}
-      ${fault === "" ? warnings.map((text) => html`<p class="caution">${text}</p>`) : html`<p class="fault">${fault}</p>`}
+      ${fault === "" ? warnings.map((text) => html`<p class="caution">${text}</p>`) : html`<p class=${hasOpened() ? "fault" : "next"}>${fault}</p>`}
       ${fault !== "" && order.side === "SELL" && (shares ?? 1) > sellable(order) ? holders(order) : ""}
     </div>
     ${submit("Review", `main ${order.side.toLowerCase()}`, isOff)}

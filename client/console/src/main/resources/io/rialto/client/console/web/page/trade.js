@@ -4,16 +4,20 @@ import { repeat } from "./directives/repeat.js";
 import { mayTrade, userFault } from "./account.js";
 import { activity, latestFills, news } from "./activity.js";
 import { allCommands } from "./all-commands.js";
-import { parseAmount } from "./amounts.js";
+import { cents, money, parseAmount } from "./amounts.js";
 import { isBeforeTypedCalls, rules } from "./calls.js";
+import { hasClosed, hasOpened, isContest } from "./contest.js";
 import { once, submit } from "./gesture.js";
 import { ask } from "./link.js";
 import { logIn, seesAllAccounts } from "./log-in.js";
-import { openOrders } from "./open-orders.js";
+import { allOpenOrders, openOrders } from "./open-orders.js";
 import { outcome, send } from "./orders.js";
+import { portfolio } from "./portfolio.js";
 import { positions, totals } from "./positions.js";
 import { priceChart } from "./price-chart.js";
-import { change, say, state, submitted, typing } from "./state.js";
+import { scoreboard } from "./scoreboard.js";
+import { shownRanking } from "./standings.js";
+import { change, isAdministrator, say, state, submitted, typing } from "./state.js";
 import { ticket } from "./ticket.js";
 import { valueChart } from "./value-chart.js";
 import { watchlist } from "./watchlist.js";
@@ -22,7 +26,7 @@ export function trade() {
   const { who } = state;
   if (who === null) return html`<p class="empty">Asking the nodes who may trade.</p>`;
   if (who.isClosed && who.user === "") return logIn();
-  return html`<div class="trading trade" data-section=${state.section}>${chooser()} ${state.person === "" ? "" : screen()}</div>`;
+  return html`<div class="trading trade ${hasClosed() ? "ended" : ""}" data-section=${shownSection()}>${chooser()} ${state.person === "" ? "" : screen()}</div>`;
 }
 
 function chooser() {
@@ -65,40 +69,75 @@ function chooseAccount(event) {
 }
 
 function screen() {
-  const { person, account, refusal, isAccountThere } = state;
+  const { person, refusal, isAccountThere } = state;
   if (refusal !== "") return html`<p class="panel fault">The account of ${person} cannot be shown. ${refusal}</p>`;
   if (!isAccountThere) return html`<p class="empty">Reading the account of ${person}.</p>`;
-  const firstStep = mayDeposit()
+  return html`${isContest() ? scoreboard(person, shownRanking().value) : ""} ${isUnused() ? "" : summary()}
+  ${hasClosed() ? resultPanels() : tradingPanels()} ${news()} ${sections()}`;
+}
+
+function summary() {
+  const advice = mayDeposit()
     ? "Start with a deposit of play money. Then choose a symbol and review an order."
     : "You can trade once an administrator has funded your account.";
-  return html`
-    <section class="panel summary" aria-label="Account">
-      <h2>${person}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
-      ${totals()} ${mayDeposit() ? deposit() : ""}
-      ${account === null && mayTrade() ? html`<p class="next">${firstStep}</p>` : ""}
-    </section>
-    <div class="columns">
-      <div class="ordering">${mayTrade() ? ticket() : ""} ${latestFills()}</div>
-      <div class="middle">${positions()} ${openOrders()} ${valueChart()} ${activity()} ${mayTrade() ? allCommands() : ""}</div>
-      <div class="market">${priceChart()} ${watchlist()}</div>
-    </div>
-    ${news()} ${sections()}
-  `;
+  return html`<section class="panel summary" aria-label="Account">
+    <h2>${state.person}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
+    ${state.account === null && isContest() ? "" : totals()} ${mayDeposit() ? deposit() : ""}
+    ${state.account === null && mayTrade() && !hasClosed() ? html`<p class="next">${advice}</p>` : ""}
+  </section>`;
 }
+
+/** Whether a contest's trader has nothing yet but the cash to start with. */
+function isUnused() {
+  const { account } = state;
+  if (!isContest() || hasClosed() || isAdministrator() || !mayTrade() || account === null) return false;
+  return account.holdings.length === 0 && cents(account.cash) > 0 && allOpenOrders().length === 0 && Number(portfolio().value?.profitCents ?? 0) === 0;
+}
+
+function firstStep() {
+  const begin = () => {
+    change({ section: hasOpened() ? "order" : "watchlist" });
+    requestAnimationFrame(() => document.forms.namedItem(hasOpened() ? "ticket" : "quote")?.symbol.focus());
+  };
+  return html`<section class="panel first-step" aria-label="First step">
+    <h2>Your play money, in USD <span id="total">${money(state.account?.cash ?? null)}</span></h2>
+    <p>The highest return wins. ${hasOpened() ? "Pick a stock by its ticker, such as KO for Coca-Cola." : "Until trading opens, collect stocks on your watchlist."}</p>
+    <button class="main" @click=${begin}>${hasOpened() ? "Buy your first stock" : "Look up a stock"}</button>
+    ${mayDeposit() ? deposit() : ""}
+  </section>`;
+}
+
+const tradingPanels = () =>
+  html`<div class="columns">
+    <div class="ordering">${mayTrade() ? ticket() : ""} ${latestFills()}</div>
+    <div class="middle">${isUnused() ? firstStep() : [positions(), openOrders(), valueChart()]} ${activity()} ${mayTrade() ? allCommands() : ""}</div>
+    <div class="market">${priceChart()} ${watchlist()}</div>
+  </div>`;
+
+/** Without today's prices, which would disagree with the final ranking. */
+const resultPanels = () =>
+  html`${positions()} ${allOpenOrders().length > 0 ? openOrders() : ""} ${valueChart()} ${activity()} ${isAdministrator() ? allCommands() : ""}`;
+
+const sectionNames = () => ({
+  portfolio: "Portfolio",
+  ...(!hasClosed() && { order: mayTrade() ? "Order" : "Chart", watchlist: "Watchlist" }),
+  activity: "Activity",
+});
+
+const shownSection = () => (state.section in sectionNames() ? state.section : "portfolio");
 
 /** A narrow screen shows one section at a time. */
 function sections() {
-  const names = { portfolio: "Portfolio", order: mayTrade() ? "Order" : "Chart", watchlist: "Watchlist", activity: "Activity" };
   const show = (/** @type {string} */ section) => {
     change({ section });
     scrollTo(0, 0);
   };
   return html`<div class="sections" role="group" aria-label="Sections">
-    ${Object.entries(names).map(([section, name]) => html`<button aria-pressed=${state.section === section} @click=${() => show(section)}>${name}</button>`)}
+    ${Object.entries(sectionNames()).map(([section, name]) => html`<button aria-pressed=${shownSection() === section} @click=${() => show(section)}>${name}</button>`)}
   </div>`;
 }
 
-const mayDeposit = () => mayTrade() && (state.who?.role === "administrator" || isBeforeTypedCalls() || rules()?.deposits === "anyone");
+const mayDeposit = () => mayTrade() && (state.who?.role === "administrator" || isBeforeTypedCalls() || (rules()?.deposits === "anyone" && !hasClosed()));
 
 function deposit() {
   return html`<form name="add" @submit=${once(sendDeposit)}>
@@ -107,7 +146,7 @@ function deposit() {
       ${submit("Deposit", state.account === null ? "main" : "")}
     </div>
     <p class="fault" role="status">${state.said.add ?? ""}</p>
-    ${outcome("add", true)}
+    ${outcome("add", !hasClosed())}
   </form>`;
 }
 

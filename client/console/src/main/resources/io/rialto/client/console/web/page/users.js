@@ -1,7 +1,7 @@
 // User management and the access log, for administrators.
 import { html } from "./lit-html.js";
-import { userFault } from "./account.js";
-import { adminPage, apply, field, panel, select, tell, when } from "./admin.js";
+import { NAME_RULE, userFault } from "./account.js";
+import { adminPage, apply, field, panel, select, when } from "./admin.js";
 import { polled, refresh } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { age } from "./figures.js";
@@ -47,11 +47,13 @@ const load = () => ask("users", { search });
 const issueCode = (user) => apply("reset-code", { user }, ({ code }) => `Reset code of ${user}, valid for one hour: ${code}`);
 
 async function add() {
-  const fields = await confirmed("Add a user", html`${field("Name", "user")} ${select("Role", "role", ROLES, "trader")}`, "Add");
+  const body = html`${field("Name", "user")} <small>${NAME_RULE}</small> ${select("Role", "role", ROLES, "trader")}`;
+  const fields = await confirmed("Add a user", body, "Add", ({ user }) => {
+    if (userFault(user) !== "") throw new Error(userFault(user));
+  });
   if (fields === null) return;
   const { user, role } = fields;
-  if (userFault(user) !== "") tell(userFault(user));
-  else await apply("put-user", { user, role, isNew: true }, () => `${user} is added, and needs a reset code to set a password.`);
+  await apply("put-user", { user, role, isNew: true }, () => `${user} is added, and needs a reset code to set a password.`);
 }
 
 /** Sends only what was changed: the row may be out of date. @param {User} entry */

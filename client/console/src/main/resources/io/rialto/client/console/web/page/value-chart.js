@@ -1,38 +1,46 @@
 // The shown account's value at each closing, and now.
 import { html } from "./lit-html.js";
 import { logTime } from "./account.js";
-import { polled, query, rules } from "./calls.js";
-import { hasClosed } from "./contest.js";
+import { hasClosed, isContest } from "./contest.js";
 import { portfolio } from "./portfolio.js";
 import { extremes, plot } from "./price-chart.js";
-import { amountOf, signed } from "./profit.js";
-import { state } from "./state.js";
-import { hasFormat8 } from "./stocks.js";
+import { amountOf, recentMoment, signed } from "./profit.js";
+import { shownRanking, valueHistory } from "./standings.js";
+import { change } from "./state.js";
 
-/** @typedef {{ timeMillis: string, final: boolean, portfolio: import("./portfolio.js").Portfolio }} ClosingValue */
+/**
+ * @typedef {import("./standings.js").ClosingValue} ClosingValue
+ * @typedef {import("./portfolio.js").Portfolio} Portfolio
+ */
 
-const VALUES_MILLIS = 30_000;
 const WIDE = 640;
 const wideScreen = matchMedia("(min-width: 36rem)");
+wideScreen.addEventListener("change", () => change({}));
 
-/** @returns {ClosingValue[]} those with a known value, oldest first */
-function closingValues() {
-  if (!hasFormat8() || state.account === null) return [];
-  const user = state.person;
-  /** @type {ClosingValue[]} */
-  const values = polled(`values ${state.life} ${user}`, VALUES_MILLIS, () => query("ListValues", { user }), rules()?.closesMillis).value?.values ?? [];
-  return values.filter((value) => value.portfolio.valueCents !== undefined);
+/**
+ * The last closing with older prices, so that an evening shows the day's change. It is the ranking's, if the page reads one.
+ *
+ * @param {ClosingValue[]} values
+ * @param {Portfolio} now
+ */
+function comparedClosing(values, now) {
+  const ofRanking = isContest() ? shownRanking().value?.baselineClosingMillis : undefined;
+  const isOlder = (/** @type {Portfolio} */ then) =>
+    Number(now.priceTimeMillis) === 0 || (Number(then.priceTimeMillis) < Number(now.priceTimeMillis) && then.profitCents !== now.profitCents);
+  return values.find(({ timeMillis }) => timeMillis === ofRanking) ?? values.filter((value) => isOlder(value.portfolio)).at(-1);
 }
 
-/** A deposit is no gain, so the change is that of the profit. @param {ClosingValue} last @param {ClosingValue["portfolio"] | null} now */
-function headline(last, now) {
+/** A deposit is no gain, so the change is that of the profit. @param {ClosingValue[]} values @param {Portfolio | null} now */
+function headline(values, now) {
+  const last = values[values.length - 1];
   if (last.final) return html`final value ${amountOf(last.portfolio.valueCents)}`;
-  const [before, after] = [last.portfolio.profitCents, now?.profitCents];
-  return before === undefined || after === undefined ? "" : html`${signed(BigInt(after) - BigInt(before))} since the last closing`;
+  const since = now && comparedClosing(values, now);
+  if (since?.portfolio.profitCents === undefined || now?.profitCents === undefined) return "";
+  return html`${signed(BigInt(now.profitCents) - BigInt(since.portfolio.profitCents))} since ${recentMoment(since.timeMillis, logTime())}`;
 }
 
 export function valueChart() {
-  const values = closingValues();
+  const values = (valueHistory().value?.values ?? []).filter((value) => value.portfolio.valueCents !== undefined);
   const last = values.at(-1);
   if (!last) return "";
   const now = hasClosed() ? null : portfolio().value;
@@ -44,7 +52,7 @@ export function valueChart() {
   const count = `${values.length} ${values.length === 1 ? "closing" : "closings"}${points.length > values.length ? " and now" : ""}`;
   const caption = `${count}, ${extremes(points)}.${baseline === undefined ? "" : " The dotted line is net deposits."}`;
   return html`<section class="panel value-chart" aria-labelledby="value-chart">
-    <h2 id="value-chart">Value over time <small>${headline(last, now)}</small></h2>
-    ${plot(points, caption, { width: wideScreen.matches ? WIDE : undefined, baseline })}
+    <h2 id="value-chart">Value over time <small>${headline(values, now)}</small></h2>
+    ${plot("value", points, caption, { width: wideScreen.matches ? WIDE : undefined, baseline })}
   </section>`;
 }

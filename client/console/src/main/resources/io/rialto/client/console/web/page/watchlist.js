@@ -1,16 +1,15 @@
 // Symbols with their last prices.
 import { html } from "./lit-html.js";
 import { repeat } from "./directives/repeat.js";
-import { logTime, mayTrade, standingOf } from "./account.js";
+import { mayTrade, standingOf } from "./account.js";
 import { money } from "./amounts.js";
 import { symbolFault } from "./estimate.js";
 import { action, once, submit } from "./gesture.js";
 import { forget, isSending, outcomes } from "./orders.js";
 import { placedOrders, portfolio } from "./portfolio.js";
-import { fetchQuote, haltTag } from "./prices.js";
-import { priceAge } from "./profit.js";
+import { fetchQuote, haltTag, priceTime } from "./prices.js";
 import { change, say, state, submitted } from "./state.js";
-import { quoteOf } from "./stocks.js";
+import { quoteOf, typedSymbol } from "./stocks.js";
 
 const TICKERS = ["AAPL", "MSFT", "NVDA", "AMZN", "KO"];
 const SHORT_TICKERS = ["IBM", "KO", "JPM", "DIS", "XOM"];
@@ -63,7 +62,7 @@ const cannotQuote = () => !mayTrade() || state.account === null;
 /** @param {SubmitEvent} event */
 async function lookUp(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
-  const symbol = submitted(event).symbol.toUpperCase();
+  const symbol = typedSymbol(submitted(event).symbol);
   say("quote", symbolFault(symbol));
   if (symbolFault(symbol) !== "" || (await quote(symbol))?.kind !== "done") return;
   form.reset();
@@ -79,7 +78,7 @@ function row(symbol, isRemovable) {
   const remove = () => choose(chosen().filter((other) => other !== symbol));
   return html`<li>
     <span>${symbolButton(symbol)} ${haltTag(symbol)}</span>
-    <span class="number">${last ? money(last.price) : "–"}<small>${last ? priceAge(logTime() - last.time) : "no price yet"}</small></span>
+    <span class="number">${last ? money(last.price) : "–"}<small>${last ? priceTime(symbol, last.time) : "no price yet"}</small></span>
     ${action("Quote", () => quote(symbol), { isOff: cannotQuote() || isSending(`quote ${symbol}`), label: `Quote ${symbol}` })}
     ${isRemovable ? html`<button class="remove" aria-label="Remove ${symbol}" @click=${remove}>×</button>` : ""}
   </li>`;
