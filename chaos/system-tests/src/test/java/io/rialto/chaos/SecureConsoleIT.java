@@ -424,6 +424,7 @@ class SecureConsoleIT {
       logIn(page, "root", rootPassword);
       page.locator("input[name=person]").fill("fay");
       press(page, "Open");
+      assertThat(page.locator(".summary h2")).hasText("fay");
       page.locator("form[name=add] input[name=amount]").fill("33");
       press(page, "Deposit");
       assertThat(page.locator("#available")).hasText("33.00");

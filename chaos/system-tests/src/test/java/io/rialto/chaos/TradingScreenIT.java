@@ -302,7 +302,7 @@ class TradingScreenIT {
   void aNameThatIsNoUserIdIsExplainedAndLeavingTheFieldOpensAnother() {
     Page page = funded("dora").page();
     page.locator("[name=person]").fill("Mary Ann");
-    assertThat(page.locator("form[name=whose]")).containsText("without a space or comma");
+    assertThat(page.locator("form[name=whose]")).containsText("Try Mary_Ann");
 
     page.locator("[name=person]").fill("bob");
     page.locator("[name=person]").blur();
