@@ -1146,7 +1146,7 @@ components:
             baselineProfitChange: {$ref: "#/components/schemas/SignedMoneyOrNull"}
             baselineReturnChangePercent: {type: string, pattern: '^-?[0-9]+\.[0-9]{4}$', nullable: true}
     RankingPage:
-      description: The first page has up to 1,000 `warnings`. `closing` is null in a current ranking. `priceTime` is the median time of a current ranking's prices.
+      description: The first page has up to 1,000 `warnings`. `closing` is null in a current ranking. `priceTime` is the median time of the prices.
       allOf:
         - $ref: "#/components/schemas/Outcome"
         - type: object

@@ -227,7 +227,7 @@ class Ranking:
     previous_closing_millis: int = 0
     baseline_closing_millis: int = 0
     price_time_millis: int = 0
-    """The median time of a current ranking's prices."""
+    """The median time of the prices."""
     corrections: int = 0
     corrected_millis: int = 0
     """When the final ranking was last corrected."""

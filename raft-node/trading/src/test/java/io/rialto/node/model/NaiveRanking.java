@@ -54,6 +54,13 @@ final class NaiveRanking {
     }
     Collections.sort(times);
     return compared(closing.values, all.storedBefore(closing.number), closing::price)
+        .setPriceTimeMillis(
+            NaiveWarnings.median(
+                closing.prices.values().stream()
+                    .flatMap(price -> price.price().stream())
+                    .map(Price::millis)
+                    .sorted()
+                    .toList()))
         .addAllWarnings(NaiveWarnings.ofClosing(closing.header(), closing.shownPrices(), times))
         .addAllLeftOut(
             closing.accounts.keySet().stream()

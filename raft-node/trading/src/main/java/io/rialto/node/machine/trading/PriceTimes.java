@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.proto.calls.Closing;
 import java.util.stream.LongStream;
 
 /**
@@ -17,6 +18,19 @@ record PriceTimes(long medianMillis, long newestMillis) {
     return times.length == 0
         ? new PriceTimes(0, 0)
         : new PriceTimes(times[times.length / 2], times[times.length - 1]);
+  }
+
+  /** Of the prices that count in a closing. */
+  static PriceTimes of(ClosingRows rows, Closing closing) {
+    LongStream.Builder times = LongStream.builder();
+    rows.stocks(
+        closing,
+        "",
+        stock -> {
+          stock.best().ifPresent(price -> times.add(price.timeMillis()));
+          return true;
+        });
+    return of(times.build());
   }
 
   boolean areHoursAfter(long priceMillis) {

@@ -89,6 +89,7 @@ public final class Ranking {
             .setLogIndex(closing.getLogIndex())
             .setTimeMillis(closing.getTimeMillis())
             .setPriceSource(closing.getPriceSource())
+            .setPriceTimeMillis(PriceTimes.of(rows, closing).medianMillis())
             .setClosing(closing)
             .build();
   }
