@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 /** A client's hold on a lock, whose lease it renews until it is closed or lost. Thread-safe. */
 @OutsideRules
 public final class HeldLock implements AutoCloseable {
-  /** Leaves 4 s of the shortest lease for a renewal; the SDK leaves a frozen leader after 3 s. */
+  /** Leaves 3.5 s of the shortest lease for a renewal; the SDK leaves a frozen leader after 3 s. */
   private static final int RENEWALS_PER_LEASE = 5;
 
   private final RialtoClient client;
@@ -169,7 +169,8 @@ public final class HeldLock implements AutoCloseable {
     return sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime();
   }
 
+  /** A lease can end a tenth early, while log time follows a correction of the clocks. */
   private long nanosLeft() {
-    return renewedNanos + lease.toNanos() - System.nanoTime();
+    return renewedNanos + lease.toNanos() / 10 * 9 - System.nanoTime();
   }
 }

@@ -69,7 +69,7 @@ public final class Ingress implements AutoCloseable {
     port = new PublicPort(options);
     peers = Peers.of(machine, options, port.callThreads());
     Leaders leaders = peers.leaders();
-    Stamps stamps = new Stamps(options.clock(), peers.clocks()::verdict, stepDown);
+    Stamps stamps = new Stamps(options.clock(), peers.clocks().peerClocks(), stepDown);
     Lives lives = new Lives(new SecureRandom(), options.recoveredFor());
     sequencer =
         new Sequencer(

@@ -13,16 +13,26 @@ import java.util.concurrent.TimeUnit;
  * any moment. Thread-safe.
  */
 public final class PeerClocks {
+  /** A wall clock that is further from the stamps has jumped, and is not followed. */
+  private static final long CORRECTION_MILLIS_MAX = 10_000;
 
-  private record Reading(long leadMillis, long uncertaintyMillis, long takenNanos) {
+  /** A smaller difference may come from reading two clocks one after the other. */
+  private static final long CORRECTION_MILLIS_MIN = 20;
+
+  private record Reading(
+      long leadMillis, long uncertaintyMillis, long takenNanos, long ownLeadMillis) {
+    long millisAt(long nowNanos) {
+      return TimeUnit.NANOSECONDS.toMillis(nowNanos) + leadMillis;
+    }
+
     boolean counts(long nowNanos) {
       return nowNanos - takenNanos
           <= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READING_MILLIS_MAX);
     }
 
     boolean isClose(long millis, long nowNanos) {
-      long theirs = TimeUnit.NANOSECONDS.toMillis(nowNanos) + leadMillis;
-      return Math.abs(millis - theirs) - uncertaintyMillis <= Limits.CLOCK_SKEW_MILLIS_MAX;
+      return Math.abs(millis - millisAt(nowNanos)) - uncertaintyMillis
+          <= Limits.CLOCK_SKEW_MILLIS_MAX;
     }
   }
 
@@ -48,7 +58,43 @@ public final class PeerClocks {
         new Reading(
             timeMillis - TimeUnit.NANOSECONDS.toMillis(askedNanos + halfNanos),
             TimeUnit.NANOSECONDS.toMillis(halfNanos) + 1,
-            nowNanos));
+            nowNanos,
+            ownLeadMillis()));
+  }
+
+  private long ownLeadMillis() {
+    return clock.millis() - TimeUnit.NANOSECONDS.toMillis(clock.nanos());
+  }
+
+  private static boolean isCorrection(long millis) {
+    return Math.abs(millis) >= CORRECTION_MILLIS_MIN && Math.abs(millis) <= CORRECTION_MILLIS_MAX;
+  }
+
+  /**
+   * What to add to a time to move it towards this node's wall clock, as far as a majority's clocks
+   * lie in that direction. 0 if the wall clock has jumped.
+   */
+  long correctionMillis(long millis) {
+    long ownMillis = clock.millis() - millis;
+    if (!isCorrection(ownMillis)) {
+      return 0;
+    }
+    long nowNanos = clock.nanos();
+    int sign = Long.signum(ownMillis);
+    long[] distances =
+        leaders.others().stream()
+            .map(readings::get)
+            .mapToLong(
+                reading ->
+                    reading != null && reading.counts(nowNanos)
+                        ? sign * (reading.millisAt(nowNanos) - millis) - reading.uncertaintyMillis()
+                        : 0)
+            .sorted()
+            .toArray();
+    // The upper half of the others and this node are a majority.
+    return distances.length == 0
+        ? ownMillis
+        : sign * Math.max(0, Math.min(Math.abs(ownMillis), distances[distances.length / 2]));
   }
 
   /** Whether a node's clock was read within so many milliseconds. */
@@ -69,7 +115,8 @@ public final class PeerClocks {
       if (reading != null && reading.counts(nowNanos)) {
         if (reading.isClose(millis, nowNanos)) {
           close++;
-        } else {
+        } else if (!isCorrection(ownLeadMillis() - reading.ownLeadMillis())) {
+          // Otherwise the other clock may have been corrected too since it was read.
           far++;
         }
       }

@@ -4,7 +4,6 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +15,11 @@ import org.slf4j.LoggerFactory;
 public final class Stamps {
   private static final Logger LOG = LoggerFactory.getLogger(Stamps.class);
 
+  /** Stamps gain or lose 1 ms in this time: enough for a monotonic clock that loses a tenth. */
+  private static final long SLEW_NANOS = TimeUnit.MILLISECONDS.toNanos(9);
+
   private final NodeClock clock;
-  private final LongFunction<ClockVerdict> clocks;
+  private final PeerClocks clocks;
   private final Runnable stepDown;
 
   private long electedMillis;
@@ -25,16 +27,18 @@ public final class Stamps {
   private OptionalLong electedUptimeMillis;
   private long suspendedMillis;
   private long nextSuspendCheckNanos;
+  private long slewedMillis;
+  private long slewedUntilNanos;
+  private boolean wasConfirmed;
   private boolean doubted;
   private long doubtedSinceNanos;
   private long steppedDownNanos;
   private Refusal refusal;
 
   /**
-   * @param clocks what the other nodes' clocks say of a time, in ms since 1970; quick
    * @param stepDown gives leadership up; returns at once
    */
-  public Stamps(NodeClock clock, LongFunction<ClockVerdict> clocks, Runnable stepDown) {
+  public Stamps(NodeClock clock, PeerClocks clocks, Runnable stepDown) {
     this.clock = clock;
     this.clocks = clocks;
     this.stepDown = stepDown;
@@ -47,6 +51,9 @@ public final class Stamps {
     electedNanos = clock.nanos();
     electedUptimeMillis = clock.uptimeMillis();
     suspendedMillis = 0;
+    slewedMillis = 0;
+    slewedUntilNanos = electedNanos;
+    wasConfirmed = false;
     nextSuspendCheckNanos = electedNanos;
     doubted = false;
     refusal = null;
@@ -54,23 +61,35 @@ public final class Stamps {
   }
 
   /**
-   * The wall clock at the election plus the time that has passed since, so that a wall clock that
-   * is set during a term moves nothing. Any thread.
+   * The wall clock at the election plus the time that has passed since. It follows small
+   * corrections of a majority's clocks gradually, and never goes back during a term. Any thread.
    */
   public synchronized long millis() {
     long wallMillis = clock.millis();
-    if (wallMillis - countedMillis() > Limits.CLOCK_SKEW_MILLIS_MAX
+    if (wallMillis - countedMillis(clock.nanos()) > Limits.CLOCK_SKEW_MILLIS_MAX
         && clock.nanos() - nextSuspendCheckNanos >= 0) {
       nextSuspendCheckNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
       countSuspend(wallMillis);
     }
-    return countedMillis();
+    long nowNanos = clock.nanos();
+    slew(nowNanos);
+    return countedMillis(nowNanos);
   }
 
-  private long countedMillis() {
+  private void slew(long nowNanos) {
+    long millisMax = (nowNanos - slewedUntilNanos) / SLEW_NANOS;
+    if (millisMax > 0) {
+      slewedUntilNanos += millisMax * SLEW_NANOS;
+      long correctionMillis = clocks.correctionMillis(countedMillis(nowNanos));
+      slewedMillis += Math.max(-millisMax, Math.min(millisMax, correctionMillis));
+    }
+  }
+
+  private long countedMillis(long nowNanos) {
     return electedMillis
+        + slewedMillis
         + suspendedMillis
-        + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - electedNanos);
+        + TimeUnit.NANOSECONDS.toMillis(nowNanos - electedNanos);
   }
 
   /** Follows the wall clock as far as the operating system confirms that time has passed. */
@@ -80,8 +99,8 @@ public final class Stamps {
       return;
     }
     long confirmedMillis =
-        electedMillis + uptimeMillis.getAsLong() - electedUptimeMillis.getAsLong();
-    long stepMillis = Math.min(wallMillis, confirmedMillis) - countedMillis();
+        electedMillis + slewedMillis + uptimeMillis.getAsLong() - electedUptimeMillis.getAsLong();
+    long stepMillis = Math.min(wallMillis, confirmedMillis) - countedMillis(clock.nanos());
     if (stepMillis > Limits.CLOCK_SKEW_MILLIS_MAX) {
       suspendedMillis += stepMillis;
       LOG.info("the host was suspended for {} s; timestamps follow its clock", stepMillis / 1000);
@@ -91,7 +110,7 @@ public final class Stamps {
   /** The wall clock, if a majority confirms it. */
   OptionalLong confirmedWallMillis() {
     long millis = clock.millis();
-    return clocks.apply(millis) == ClockVerdict.WITHIN
+    return clocks.verdict(millis) == ClockVerdict.WITHIN
         ? OptionalLong.of(millis)
         : OptionalLong.empty();
   }
@@ -103,8 +122,14 @@ public final class Stamps {
 
   /** Whether an entry may be stamped now. */
   boolean allowed() {
-    ClockVerdict verdict = clocks.apply(millis());
+    long millis = millis();
+    ClockVerdict verdict = clocks.verdict(millis);
+    // Stamps that were right in this term may trail a correction; those that began wrong may not.
+    if (verdict != ClockVerdict.WITHIN && wasConfirmed) {
+      verdict = clocks.verdict(millis + clocks.correctionMillis(millis));
+    }
     if (verdict == ClockVerdict.WITHIN) {
+      wasConfirmed = true;
       doubted = false;
       refusal = null;
       return true;

@@ -167,7 +167,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             new AccountCap(this),
             answers -> answers.forEach(Runnable::run),
             leaders,
-            new Stamps(this, clocks::verdict, this::stepDown),
+            new Stamps(this, clocks, this::stepDown),
             new Lives(new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), () -> 0),
             this,
             loop);

@@ -65,6 +65,10 @@ public final class ClockWatch {
         this::readIfDue, 0, Limits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  public PeerClocks peerClocks() {
+    return peers;
+  }
+
   /** What this node knows of the time. Any thread; quick. */
   public ClockVerdict verdict(long millis) {
     return peers.verdict(millis);
