@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** A data directory that is known to be this node's, and the cluster to which it belongs. */
 record DataDirectory(
@@ -74,6 +75,8 @@ record DataDirectory(
 
       StartChecks.refuseIfDiverged(path);
       StartChecks.refuseIfRemoved(path);
+      StartChecks.setupWarnings(path, membership.self())
+          .forEach(LoggerFactory.getLogger(DataDirectory.class)::warn);
       StartChecks.loadDatabase(DataFile.NATIVE.in(path));
       StartChecks.loadIncarnation(path, identity, membership.cluster());
       RestartRepair repair =

@@ -13,6 +13,7 @@ import io.rialto.proto.shape.SavedText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -88,13 +89,19 @@ public final class NodeMain implements Callable<Integer> {
         .ifPresent(LOG::warn);
     Node node = Node.open(config, FailStop.process(), new ProcessRestart(options.dataDirectory()));
     CountDownLatch stopped = new CountDownLatch(1);
+    AtomicBoolean hasStarted = new AtomicBoolean();
     Runnable stop =
         () -> {
+          // The reason for a failed start must stay the last line.
+          if (hasStarted.get()) {
+            LOG.info("stopping: the process was told to exit, as by SIGTERM, SIGINT or SIGHUP");
+          }
           node.stop();
           stopped.countDown();
         };
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
     node.start();
+    hasStarted.set(true);
     stopped.await();
   }
 

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,6 +54,32 @@ final class StartChecks {
             heap,
             caches,
             JVM_MEGABYTES));
+  }
+
+  /** Warnings about a setup that works only in part. */
+  static List<String> setupWarnings(Path directory, Member self) {
+    List<String> warnings = new ArrayList<>();
+    if (self.raft().isEveryAddress() || self.service().isEveryAddress()) {
+      warnings.add(
+          "this node advertises a wildcard address (%s/%s), at which other hosts cannot reach it: use its host's name or address"
+              .formatted(self.raft(), self.service()));
+    }
+    for (Path part : List.of(DataFile.RAFT.in(directory), DataFile.LIVE.in(directory))) {
+      if (Files.isSymbolicLink(part) || isMountPoint(part)) {
+        warnings.add(
+            part
+                + " is a link or a mount point, which disk thresholds, size metrics and rebuilds do not allow for: keep the data directory on one file system");
+      }
+    }
+    return warnings;
+  }
+
+  private static boolean isMountPoint(Path folder) {
+    try {
+      return !Files.getFileStore(folder).equals(Files.getFileStore(folder.getParent()));
+    } catch (IOException missingOrUnknown) {
+      return false;
+    }
   }
 
   static void refuseIfDiverged(Path directory) throws IOException, DivergedException {

@@ -98,7 +98,8 @@ public record Member(String id, Address raft, Address service) {
       }
     }
 
-    private boolean isEveryAddress() {
+    /** Whether it is a wildcard, which can be bound but names no host. */
+    public boolean isEveryAddress() {
       return host.equals("0.0.0.0") || host.equals("[::]");
     }
 
