@@ -171,7 +171,14 @@ public record ClusterReport(
 
   /** What may be a mistake, but does not by itself make the cluster unhealthy. */
   public List<String> warnings() {
-    return Stream.concat(fullDisk.stream(), peers().addressWarnings().stream()).toList();
+    return Stream.of(
+            fullDisk.stream(),
+            peers().addressWarnings().stream(),
+            nodes.stream()
+                .filter(Node::distant)
+                .flatMap(node -> peers().unadvertised(node.id(), node.endpoint()).stream()))
+        .flatMap(warnings -> warnings)
+        .toList();
   }
 
   private PeerFindings peers() {
@@ -239,7 +246,10 @@ public record ClusterReport(
   public static ClusterReport at(ClientOptions reached)
       throws ClusterException, InterruptedException {
     ClusterCensus census = Discovery.of(reached, ClusterLimits.ENDPOINT_GRACE);
-    return of(NodeStatuses.clusterOf(census, reached.tls()), Optional.empty(), Optional.of(census));
+    return of(
+        NodeStatuses.clusterAsReached(census, reached.tls()),
+        Optional.empty(),
+        Optional.of(census));
   }
 
   private static ClusterReport of(

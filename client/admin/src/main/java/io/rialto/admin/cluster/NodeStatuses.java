@@ -83,6 +83,26 @@ public final class NodeStatuses implements AutoCloseable {
         status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
   }
 
+  /**
+   * The same, but a node that has answered only at another address than it advertises keeps that.
+   */
+  static ClusterFile clusterAsReached(ClusterCensus discovered, Path tls) {
+    ClusterFile file = clusterOf(discovered, tls);
+    Map<String, NodeStatus> answers = discovered.own().orElseThrow().nodes();
+    for (ClusterFile.Node node : file.nodes()) {
+      List<String> worked =
+          answers.keySet().stream()
+              .filter(at -> answers.get(at).getNodeId().equals(node.id()))
+              .toList();
+      if (!worked.isEmpty() && !worked.contains(node.endpoint())) {
+        file =
+            file.withNode(
+                new ClusterFile.Node(node.id(), node.raftEndpoint(), worked.get(0), 0, null, null));
+      }
+    }
+    return file;
+  }
+
   /** The voters and read replicas that a node knows. */
   static List<ClusterFile.Node> nodesOf(NodeStatus status) {
     return Stream.concat(status.getMembersList().stream(), status.getReadReplicasList().stream())

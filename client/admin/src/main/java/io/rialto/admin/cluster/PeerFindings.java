@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.client.cli.ClusterFile;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeerLink;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -53,6 +55,20 @@ record PeerFindings(List<NodeStatus> statuses) {
         .filter(voter -> voter.getValue().size() > 1)
         .map(voter -> warning(voter.getKey(), voter.getValue()))
         .toList();
+  }
+
+  /** A warning if a node was reached at an address that no member list has for it. */
+  Optional<String> unadvertised(String id, String endpoint) {
+    List<String> advertised =
+        statuses.stream()
+            .flatMap(status -> NodeStatuses.nodesOf(status).stream())
+            .filter(node -> node.id().equals(id))
+            .map(ClusterFile.Node::endpoint)
+            .toList();
+    return advertised.stream()
+        .findFirst()
+        .filter(first -> !advertised.contains(endpoint))
+        .map(first -> id + " answered at " + endpoint + ", but not at its advertised " + first);
   }
 
   private static String address(NodeStatus node, Member voter) {

@@ -30,6 +30,9 @@ final class StatusSurvey {
   /** A node closes a connection whose TLS handshake takes too long. */
   private static final Set<Kind> BUSY = Set.of(Kind.TIMEOUT, Kind.CLOSED);
 
+  /** A node that misses this many rounds in a row, which the others answer, is given up. */
+  private static final int PROMPT_ROUNDS_MAX = 2;
+
   private final Rounds rounds;
   private final Predicate<String> mayAnswer;
   private final Duration patience;
@@ -41,6 +44,9 @@ final class StatusSurvey {
 
   /** Since when each node's Raft server is known to run. */
   private final Map<String, Long> runningNanos = new HashMap<>();
+
+  /** Rounds in a row in which at least as many nodes answered as were late. */
+  private int promptRounds;
 
   /** The predicate says whether a node that has timed out is worth asking again. */
   StatusSurvey(Rounds rounds, Predicate<String> mayAnswer, Duration patience) {
@@ -61,6 +67,8 @@ final class StatusSurvey {
   private void ask() throws InterruptedException {
     long beganNanos = System.nanoTime();
     Round round = rounds.ask(0, id -> true);
+    long late = round.failures().values().stream().filter(why -> BUSY.contains(why.kind())).count();
+    promptRounds = round.answers().size() >= late ? promptRounds + 1 : 0;
     for (Map.Entry<String, NodeStatus> answer : round.answers().entrySet()) {
       String id = answer.getKey();
       answers.put(id, answer.getValue());
@@ -82,7 +90,11 @@ final class StatusSurvey {
 
   private boolean isSettled() {
     return answers.keySet().stream().allMatch(this::hasSettledLinks)
-        && failures.keySet().stream().noneMatch(id -> isLate(id, failures));
+        && failures.keySet().stream().noneMatch(id -> !isFrozen(id) && isLate(id, failures));
+  }
+
+  private boolean isFrozen(String id) {
+    return promptRounds >= PROMPT_ROUNDS_MAX && failures.get(id).kind() == Kind.TIMEOUT;
   }
 
   private boolean hasSettledLinks(String id) {

@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import io.rialto.admin.cluster.NodeStatuses.Round;
 import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.ConnectionFailure.Kind;
+import io.rialto.proto.cluster.ClusterCensus;
+import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.Role;
@@ -46,6 +48,30 @@ class StatusSurveyTest {
             .setErrorAgeMillis(ageMillis);
     return new Round(
         Map.of("n1", NODE.toBuilder().addPeerLinks(link).build(), "n2", NODE), Map.of());
+  }
+
+  @Test
+  void aFrozenNodeIsGivenUpOnceTheOthersHaveAnsweredTwiceInARow() throws Exception {
+    assertThat(survey(SECOND, SECOND).statuses()).isEqualTo(SECOND);
+    assertThat(survey(SECOND, NOBODY, SECOND, FIRST).statuses().failures()).isEmpty();
+  }
+
+  @Test
+  void aNodeIsAskedAtTheAddressThatWorked() {
+    NodeStatus node =
+        NODE.toBuilder()
+            .setNodeId("n1")
+            .addMembers(Member.newBuilder().setNodeId("n1").setEndpoint("inner:1"))
+            .build();
+    List<String> given = List.of("outer:1");
+    ClusterCensus forwarded = new ClusterCensus(Map.of("outer:1", node), given);
+    ClusterCensus both = new ClusterCensus(Map.of("outer:1", node, "inner:1", node), given);
+    PeerFindings findings = new PeerFindings(List.of(node));
+
+    assertThat(NodeStatuses.clusterAsReached(forwarded, null).endpoints()).isEqualTo(given);
+    assertThat(NodeStatuses.clusterAsReached(both, null).endpoints()).containsExactly("inner:1");
+    assertThat(findings.unadvertised("n1", "outer:1")).isPresent();
+    assertThat(findings.unadvertised("n1", "inner:1")).isEmpty();
   }
 
   @Test
