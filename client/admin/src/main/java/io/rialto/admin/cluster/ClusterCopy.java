@@ -178,7 +178,7 @@ final class ClusterCopy {
     }
   }
 
-  private static boolean isHardLink(Path file) throws IOException {
+  static boolean isHardLink(Path file) throws IOException {
     return Files.isRegularFile(file) && (int) Files.getAttribute(file, "unix:nlink") > 1;
   }
 

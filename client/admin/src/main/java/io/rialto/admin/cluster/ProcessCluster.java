@@ -125,6 +125,12 @@ public final class ProcessCluster implements Cluster {
     }
     // Of a directory's names, the origin is the one on its processes' command lines.
     Path absolute = named.isSettled() ? named.origin() : named.path();
+    return open(absolute, file, programs, progress);
+  }
+
+  static ProcessCluster open(
+      Path absolute, ClusterFile file, Programs programs, Consumer<String> progress)
+      throws IOException {
     return new ProcessCluster(
         absolute,
         programs,

@@ -6,8 +6,6 @@ import io.rialto.client.cli.KnownClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,9 +21,6 @@ import java.util.stream.Collectors;
  * @param data where the nodes' data is now
  */
 public record Relocation(ClusterDirectory directory, Path data) {
-
-  /** Linux counts start times from a boot time that is rounded down to seconds. */
-  private static final long START_ROUNDING_MILLIS = 1_100;
 
   /** How the files came here. */
   public enum Kind {
@@ -57,54 +52,76 @@ public record Relocation(ClusterDirectory directory, Path data) {
     return named.filter(data -> hasDataMoved).map(data -> new Relocation(directory, data));
   }
 
-  /** Empty if the original's data is not to be found, and yet these may not be its files. */
+  /** Empty if only the operator can tell. */
   public Optional<Kind> kind() throws IOException {
     if (new ClusterCopy(this).hasBegun()) {
       return Optional.of(Kind.COPIED);
     }
-    Optional<ClusterDirectory> original = directory.original();
-    if (original.isPresent()) {
-      // If the original has no data, this may be all that there is.
-      return original
-          .filter(other -> StoredCluster.hasData(other.withPaths(other::here)))
-          .map(other -> Kind.COPIED);
+    return doubt().isPresent()
+        ? Optional.empty()
+        : Optional.of(directory.original().isPresent() ? Kind.COPIED : Kind.MOVED);
+  }
+
+  /** Why a wrong guess could do harm. */
+  private Optional<String> doubt() throws IOException {
+    if (directory.original().isPresent()) {
+      ClusterDirectory other = directory.original().orElseThrow();
+      if (ClusterDirectory.isSame(directory.origin(), directory.path())) {
+        return Optional.of("the cluster has since run in " + other.path());
+      }
+      return StoredCluster.hasData(other.withPaths(other::here))
+          ? Optional.empty()
+          : Optional.of(other.path() + " has no data");
     }
-    return directory.owner().isPresent() || wasRenamed()
-        ? Optional.of(Kind.MOVED)
-        : Optional.empty();
+    if (directory.owner().isPresent()) {
+      return Optional.empty();
+    }
+    if (!StoredCluster.hasData(file())) {
+      return Optional.of(data + " has no data");
+    }
+    if (isRunning()) {
+      for (Path node : StoredCluster.nodeDirectories(data)) {
+        if (ClusterDirectory.isInUse(node)) {
+          return Optional.empty();
+        }
+      }
+      return Optional.of("the cluster that was started in " + directory.origin() + " still runs");
+    }
+    return mayHaveLeftData()
+        ? Optional.of(directory.stored().dataDirectory() + " may still hold the original's data")
+        : StoredCluster.whatACopyWouldShare(file());
+  }
+
+  /** An original whose {@code cluster.json} cannot be read is not gone. */
+  private boolean mayHaveLeftData() {
+    ClusterFile stored = directory.stored();
+    return ClusterDirectory.find(directory.origin()).isEmpty()
+        && !ClusterDirectory.isSame(Path.of(stored.dataDirectory()), data)
+        && stored.nodes().stream()
+            .anyMatch(node -> node.data() != null && !Files.notExists(Path.of(node.data())));
+  }
+
+  /** Whether a process that the directory has recorded still runs. */
+  public boolean isRunning() throws IOException {
+    return marks(directory).stream().anyMatch(ProcessMark::isRunning);
   }
 
   /**
-   * Renaming a directory leaves its files' ctime alone, and no copy can keep it. So a file that is
-   * older than the cluster's last start is one on which the cluster ran, unless a mirror was
-   * updated since, which shows in the ledger's own times. This needs no mark that only a later
-   * release would have written.
+   * Opens a cluster for {@code status} or {@code down}, also a stopped one that has moved, without
+   * adopting it.
    */
-  private boolean wasRenamed() throws IOException {
-    Path ledger = directory.path().resolve(ProcessLedger.NAME);
-    long toleranceMillis = ClusterLimits.START_TIME_TOLERANCE.toMillis();
-    if (!Files.exists(ledger)
-        || changedMillis(ledger) > Files.getLastModifiedTime(ledger).toMillis() + toleranceMillis) {
-      return false;
-    }
-    long startedMillis = marks().stream().mapToLong(ProcessMark::startedAtMillis).max().orElse(0);
-    List<Path> early = new ArrayList<>(List.of(directory.path().resolve(ProcessLedger.LOCK)));
-    early.addAll(Folders.list(Path.of(file().quoteProxy().data())));
-    for (Path file : early) {
-      if (Files.exists(file)
-          && file.toRealPath().startsWith(directory.path().toRealPath())
-          && changedMillis(file) <= startedMillis + START_ROUNDING_MILLIS) {
-        return true;
-      }
-    }
-    return false;
+  public static ProcessCluster view(Path place, Programs programs, Consumer<String> progress)
+      throws IOException {
+    Relocation found = of(place, Optional.empty()).orElse(null);
+    return found != null
+            && found.directory.original().isEmpty()
+            && StoredCluster.hasData(found.file())
+            && !found.isRunning()
+        ? ProcessCluster.open(found.directory.path(), found.file(), programs, progress)
+        : ProcessCluster.open(place, programs, progress);
   }
 
-  private static long changedMillis(Path file) throws IOException {
-    return ((FileTime) Files.getAttribute(file, "unix:ctime")).toMillis();
-  }
-
-  private List<ProcessMark> marks() throws IOException {
+  private static List<ProcessMark> marks(ClusterDirectory directory) throws IOException {
     return List.copyOf(
         ProcessLedger.load(directory.path(), directory.stored()).processes().values());
   }
@@ -120,9 +137,9 @@ public record Relocation(ClusterDirectory directory, Path data) {
     if (stated.isEmpty() && found.isEmpty()) {
       throw new ClusterException(
           directory.path()
-              + " comes from "
-              + directory.origin()
-              + ", and may be a copy: add --moved if the original exists nowhere any more, or"
+              + " may be a copy, and "
+              + doubt().orElse("its original has just changed")
+              + ": add --moved if this is the cluster and no other directory will run as it, or"
               + " --copied to start a separate cluster");
     }
     if (stated.isEmpty() && directory.original().isPresent()) {
@@ -135,9 +152,22 @@ public record Relocation(ClusterDirectory directory, Path data) {
           directory.path()
               + " is a copy of "
               + directory.original().map(ClusterDirectory::path).orElse(directory.origin())
-              + ": start it without --moved, as a separate cluster");
+              + ": start it without --moved, as a separate cluster that has none of the"
+              + " original's logins and API keys. To move the cluster here, first stop the original"
+              + " and rename its directory");
     } else {
-      requireStopped(found.isPresent());
+      requireStopped(directory, found.isPresent());
+      if (directory.original().isPresent()) {
+        requireStopped(directory.original().orElseThrow(), true);
+      }
+      if (stated.isEmpty() && directory.owner().isEmpty()) {
+        progress.accept(
+            "WARNING: the cluster is no longer in "
+                + directory.origin()
+                + ", so "
+                + directory.path()
+                + " takes its place. If the original still exists, do not run both");
+      }
       move(progress);
     }
   }
@@ -153,7 +183,7 @@ public record Relocation(ClusterDirectory directory, Path data) {
       ProcessMark other = theirs.getOrDefault(member.getKey(), mark);
       if (mark.processId() != other.processId()
           && mark.startedAtMillis() > other.startedAtMillis()) {
-        requireStopped(false);
+        requireStopped(directory, false);
         throw new ClusterException(
             String.format(
                 Locale.ROOT,
@@ -166,9 +196,10 @@ public record Relocation(ClusterDirectory directory, Path data) {
     }
   }
 
-  private void requireStopped(boolean isKnownMove) throws IOException {
+  private static void requireStopped(ClusterDirectory directory, boolean isKnownMove)
+      throws IOException {
     String running =
-        marks().stream()
+        marks(directory).stream()
             .filter(ProcessMark::isRunning)
             .map(mark -> Long.toString(mark.processId()))
             .collect(Collectors.joining(" "));

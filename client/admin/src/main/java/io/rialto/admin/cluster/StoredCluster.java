@@ -132,6 +132,33 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
         .anyMatch(node -> node.data() != null && Files.exists(Path.of(node.data())));
   }
 
+  /** Names what a copy could change for its original if it ran under the same id. */
+  static Optional<String> whatACopyWouldShare(ClusterFile cluster) throws IOException {
+    NavigableMap<Long, Set<String>> configurations = new TreeMap<>();
+    for (Path node : nodesOf(cluster.clusterId(), Path.of(cluster.dataDirectory()))) {
+      // Every write to an archive passes through this folder, from `archive set` on.
+      if (Files.exists(node.resolve("archive-cache"))) {
+        return Optional.of("it has used an archive");
+      }
+      if (ClusterCopy.isHardLink(node.resolve(IDENTITY))
+          || Stream.of(node, node.resolve("raft"), node.resolve("live"))
+              .anyMatch(Files::isSymbolicLink)) {
+        return Optional.of("its files are links");
+      }
+      for (Path configuration : engineFiles(node, CONFIGURATION)) {
+        try {
+          readConfiguration(configuration, configurations);
+        } catch (ClusterException damaged) {
+          return Optional.of(configuration + " is damaged");
+        }
+      }
+    }
+    return configurations.isEmpty()
+            || ClusterLayout.members(cluster).containsAll(configurations.lastEntry().getValue())
+        ? Optional.empty()
+        : Optional.of("it has members that run elsewhere");
+  }
+
   /** The cluster whose nodes keep their data below a folder; empty if there is none. */
   static Optional<StoredCluster> below(Path data) throws IOException {
     Set<String> clusters = new TreeSet<>();

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,9 +193,25 @@ class RelocationTest {
   }
 
   @Test
-  void aCopyWhoseOriginalIsGoneIsNotTakenForAMove() throws Exception {
+  void aDirectoryWhoseOriginalIsGoneStartsAsMovedWithAWarning() throws Exception {
     ClusterFile original = create(a);
-    startedAt(System.currentTimeMillis() - 60_000);
+    copy(a, b);
+    Folders.delete(a);
+    ProcessCluster viewed = Relocation.view(b, null, line -> {});
+    viewed.stop();
+    assertThat(viewed.file().dataDirectory()).isEqualTo(b.toString());
+    List<String> lines = new ArrayList<>();
+
+    Relocation.of(b, Optional.of(b)).orElseThrow().adopt(Optional.empty(), null, lines::add);
+
+    assertThat(lines.get(0)).startsWith("WARNING");
+    assertThat(ClusterFile.load(b).clusterId()).isEqualTo(original.clusterId());
+  }
+
+  @Test
+  void aDirectoryWithAnArchiveIsNotTakenForAMove() throws Exception {
+    ClusterFile original = create(a);
+    Files.createDirectory(a.resolve("n1/archive-cache"));
     copy(a, b);
     Files.move(a, work.resolve("c"));
 
@@ -207,12 +223,28 @@ class RelocationTest {
   }
 
   @Test
-  void aMirrorWithOldFilesIsNotTakenForAMove() throws IOException {
-    create(a);
-    Files.move(a, b);
-    Files.setLastModifiedTime(b.resolve(ProcessLedger.NAME), FileTime.fromMillis(0));
+  void aCopyThatCouldReachItsOriginalIsNotTakenForAMove() throws IOException {
+    ClusterFile original = create(a);
+    copy(a, b);
+    Files.delete(a.resolve(ClusterFile.NAME));
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("may still hold");
+    Folders.delete(a);
 
+    // A configuration entry whose only voter is n1, and then n2.
+    Path voters = Files.createDirectories(b.resolve("n1/raft/g/current")).resolve("raft-meta.conf");
+    Files.write(voters, new byte[] {34, 6, 10, 4, 10, 2, 'n', '1'});
+    assertThat(kind(b)).contains(Kind.MOVED);
+    Files.write(voters, new byte[] {34, 6, 10, 4, 10, 2, 'n', '2'});
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("run elsewhere");
+
+    Files.createLink(work.resolve("link"), b.resolve("n1/identity.properties"));
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("are links");
+
+    ProcessLedger.load(b, original).with("n1", ProcessMark.of(ProcessHandle.current())).save(b);
     assertThat(kind(b)).isEmpty();
+    assertThatThrownBy(() -> adopt(b, null, Kind.MOVED)).hasMessageContaining("still runs");
+    assertThatThrownBy(() -> Relocation.view(b, null, line -> {}))
+        .hasMessageContaining("or copied");
   }
 
   @Test
@@ -227,7 +259,17 @@ class RelocationTest {
     Files.move(a, saved);
     adopt(b, null, null);
     Files.move(saved, a);
-    assertThatThrownBy(() -> ClusterFile.load(a)).hasMessageContaining("is a copy of " + b);
+    assertThatThrownBy(() -> ClusterFile.load(a)).hasMessageContaining("has since run in " + b);
+    assertThatThrownBy(() -> adopt(a, null, null))
+        .hasMessageContainingAll("has since run in " + b, "--moved", "--copied");
+
+    ProcessLedger stopped = ProcessLedger.load(b, original);
+    stopped.with("n1", ProcessMark.of(ProcessHandle.current())).save(b);
+    assertThatThrownBy(() -> adopt(a, null, Kind.MOVED)).hasMessageContaining("still runs");
+    stopped.save(b);
+    adopt(a, null, Kind.MOVED);
+    assertThat(ClusterFile.load(a)).isEqualTo(original);
+    assertThat(kind(b)).isEmpty();
   }
 
   @Test

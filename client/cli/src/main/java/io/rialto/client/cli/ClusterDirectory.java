@@ -102,7 +102,7 @@ public record ClusterDirectory(Path path, ClusterFile stored) {
   }
 
   /** The nodes of every release hold Ratis's lock, which shows through mounts but not in copies. */
-  private static boolean isInUse(Path node) throws IOException {
+  public static boolean isInUse(Path node) throws IOException {
     File[] groups = node.resolve("raft").toFile().listFiles();
     for (File group : groups == null ? new File[0] : groups) {
       Path lock = group.toPath().resolve("in_use.lock");
@@ -122,6 +122,15 @@ public record ClusterDirectory(Path path, ClusterFile stored) {
   ClusterFile requireNoCopy() throws IOException {
     if (isSettled() || leadsElsewhere()) {
       return stored;
+    }
+    if (isSame(origin(), path)) {
+      throw new IOException(
+          "the cluster of "
+              + path
+              + " has since run in "
+              + original().orElse(this).path
+              + ": name that with --cluster, or run ./rialto cluster up --cluster "
+              + path);
     }
     throw new IOException(
         path

@@ -3,6 +3,7 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.Relocation;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.CurrentCluster;
 import java.io.IOException;
@@ -28,6 +29,12 @@ final class ClusterChoice {
   /** The cluster; the exception says why there is none, and how to start one. */
   ProcessCluster open(PrintWriter progress) throws IOException {
     return ProcessCluster.open(
+        directory(), Programs.below(Checkout.root()), line -> say(progress, line));
+  }
+
+  /** The same, also if it is down and its directory has moved. */
+  ProcessCluster view(PrintWriter progress) throws IOException {
+    return Relocation.view(
         directory(), Programs.below(Checkout.root()), line -> say(progress, line));
   }
 

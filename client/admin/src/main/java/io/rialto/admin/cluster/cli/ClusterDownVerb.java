@@ -49,7 +49,9 @@ final class ClusterDownVerb implements Callable<Integer> {
     if (found.isPresent() && found.get().kind().equals(Optional.of(Relocation.Kind.MOVED))) {
       Companions.stopStartedIn(found.get().directory().origin(), choice.directory());
       CurrentCluster.forget(Checkout.root(), found.get().directory().origin());
-      found.get().move(line -> ClusterChoice.say(error, line));
+      if (found.get().isRunning()) {
+        found.get().move(line -> ClusterChoice.say(error, line));
+      }
     }
   }
 
@@ -59,7 +61,7 @@ final class ClusterDownVerb implements Callable<Integer> {
     PrintWriter error = spec.commandLine().getErr();
     try {
       followMove(error);
-      ProcessCluster cluster = choice.open(error);
+      ProcessCluster cluster = choice.view(error);
       int running = cluster.running().size();
       Companions.stop(cluster.directory());
       cluster.stop();

@@ -60,6 +60,6 @@ final class ClusterStatusVerb implements Callable<Integer> {
   private ClusterReport look(PrintWriter error) throws IOException, InterruptedException {
     return byHand.areMeant()
         ? ClusterReport.at(byHand.options())
-        : ClusterReport.of(choice.open(error));
+        : ClusterReport.of(choice.view(error));
   }
 }

@@ -12,14 +12,11 @@ final class RelocationChoice {
   @Option(
       names = "--moved",
       description =
-          "The directory was moved here, as from another file system, and the original is gone:"
+          "This directory is the cluster, and no other will run as it:"
               + " keep the cluster's id and ports.")
   private boolean isMoved;
 
-  @Option(
-      names = "--copied",
-      description =
-          "The directory is a copy, though its original is not found: start a separate cluster.")
+  @Option(names = "--copied", description = "The directory is a copy: start a separate cluster.")
   private boolean isCopied;
 
   Optional<Kind> stated() {
