@@ -3,6 +3,7 @@ package io.rialto.node.raft;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ratis.NodeRpc;
+import io.rialto.node.raft.ratis.RaftTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
@@ -131,7 +131,7 @@ public record RaftSettings(
     Parameters parameters = new Parameters();
     transport
         .certificates()
-        .map(own -> new GrpcTlsConfig(own.keyManager(), own.trustManager(), true))
+        .map(own -> RaftTls.mutual(own.keyManager(), own.trustManager()))
         .ifPresent(config -> GrpcConfigKeys.TLS.setConf(parameters, config));
     return parameters;
   }

@@ -38,6 +38,7 @@ class PeerProbeTest {
   void onlyTheRightMembersRaftPortPassesWithMutualTls() throws Exception {
     Path folder = new TestCa(work).issue("127.0.0.1");
     NodeCertificates own = NodeCertificates.of(new TlsFolder(folder));
+    // As in release 0.3.0, this side uses BoringSSL where it loads. The node uses the JDK's TLS.
     tls = new GrpcTlsConfig(own.keyManager(), own.trustManager(), true);
     try (NodeCluster cluster = new NodeCluster(work, "n1")) {
       Member node = cluster.members().get(0);
