@@ -41,7 +41,7 @@ public final class NodeCertificates {
       TlsFolder.trust(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION);
   private final AdvancedTlsX509TrustManager everybody =
       TlsFolder.trust(Verification.CERTIFICATE_ONLY_VERIFICATION);
-  private final TrustManager peers = new PeerTrustManager(nodes, this::admits);
+  private final TrustManager peers = new PeerTrustManager(() -> nodes, this::admits);
   private final AtomicReference<Instant> refusalToldAt = new AtomicReference<>(Instant.MIN);
   private volatile Consumer<String> refusals = line -> {};
   private volatile PeerPolicy policy;

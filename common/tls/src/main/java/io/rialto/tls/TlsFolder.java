@@ -80,7 +80,10 @@ public record TlsFolder(Path path) {
     return ConsoleCertificate.pinOf(certificates(CONSOLE)[0]);
   }
 
-  /** How a client knows nodes and, if it has a certificate, how they know it; read once. */
+  /**
+   * How a client knows nodes and, if it has a certificate, how they know it. The CA is read again
+   * for each handshake, and the client's certificate once.
+   */
   public ChannelCredentials ofClient() throws IOException {
     AdvancedTlsX509TrustManager nodes = trust(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION);
     try {
@@ -88,8 +91,19 @@ public record TlsFolder(Path path) {
     } catch (GeneralSecurityException e) {
       throw unusable(NODES_AUTHORITY, e);
     }
-    TlsChannelCredentials.Builder client = TlsChannelCredentials.newBuilder().trustManager(nodes);
+    TlsChannelCredentials.Builder client =
+        TlsChannelCredentials.newBuilder()
+            .trustManager(new PeerTrustManager(() -> reloaded(nodes), chain -> false));
     return hasClient() ? client.keyManager(client()).build() : client.build();
+  }
+
+  private AdvancedTlsX509TrustManager reloaded(AdvancedTlsX509TrustManager nodes) {
+    try {
+      nodes.updateTrustCredentials(certificates(NODES_AUTHORITY));
+    } catch (IOException | GeneralSecurityException ignored) {
+      // The file is being replaced, or was a temporary one: the CA that was read last stays.
+    }
+    return nodes;
   }
 
   /** Whether a client's certificate is there. */

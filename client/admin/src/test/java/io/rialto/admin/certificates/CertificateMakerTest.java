@@ -217,6 +217,22 @@ class CertificateMakerTest {
         .hasMessageContaining("nodes-ca.key is missing");
   }
 
+  @Test
+  void aRunningClientFollowsAReplacedCaAndKeepsItWhileTheFileIsUnusable() throws IOException {
+    ServerCredentials former = NodeCertificates.of(ours).forEverybody();
+    ServerCredentials next = NodeCertificates.of(strangers).forEverybody();
+    ChannelCredentials client = ours.ofClient();
+    Path ca = ours.path().resolve(TlsFolder.NODES_AUTHORITY);
+
+    Files.writeString(ca, Files.readString(strangers.path().resolve(TlsFolder.NODES_AUTHORITY)));
+    assertThat(answers(next, client)).isTrue();
+    assertThat(answers(former, client)).isFalse();
+
+    Files.writeString(ca, "");
+    assertThat(answers(next, client)).isTrue();
+    assertThat(answers(former, client)).isFalse();
+  }
+
   /** Knows the service, and shows a certificate of an authority that the service does not know. */
   private ChannelCredentials stranger() throws IOException {
     return TlsChannelCredentials.newBuilder()
