@@ -6,6 +6,7 @@ import io.grpc.ServerTransportFilter;
 import io.grpc.netty.InternalNettyServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
+import io.netty.channel.DefaultChannelPipeline;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
@@ -15,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLException;
 
 /**
  * Bounds the connections of a gRPC server. gRPC has no such limit, and its transport filters see a
@@ -30,6 +34,21 @@ public final class GrpcConnections {
   /** The transport attribute with a connection's channel, which gRPC does not show. */
   public static final Attributes.Key<Channel> CHANNEL = Attributes.Key.create("rialto-channel");
 
+  /**
+   * A silent client is pinged after this, and has as long to answer. Otherwise the streams of one
+   * that has vanished would count against the limits for two hours.
+   */
+  private static final int PING_SECONDS = 120;
+
+  /** Held, because the JDK forgets a logger's level with the logger. */
+  private static final Logger CONNECTION_LOG =
+      Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
+
+  static {
+    // At INFO, gRPC logs a stack trace for a failed connection, which anybody can cause.
+    CONNECTION_LOG.setLevel(Level.WARNING);
+  }
+
   private GrpcConnections() {}
 
   public static NettyServerBuilder limit(NettyServerBuilder server, ConnectionLimit limit) {
@@ -40,6 +59,8 @@ public final class GrpcConnections {
     return server
         .channelFactory(() -> new Acceptor(limit, channels))
         .addTransportFilter(channels)
+        .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
         .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS);
   }
 
@@ -65,6 +86,25 @@ public final class GrpcConnections {
     }
   }
 
+  /** Netty repeats a TLS failure after gRPC has handled it, and would log its stack trace. */
+  private static final class Connection extends NioSocketChannel {
+    Connection(Channel acceptor, SocketChannel socket) {
+      super(acceptor, socket);
+    }
+
+    @Override
+    protected DefaultChannelPipeline newChannelPipeline() {
+      return new DefaultChannelPipeline(this) {
+        @Override
+        protected void onUnhandledInboundException(Throwable failure) {
+          if (!(failure.getCause() instanceof SSLException)) {
+            super.onUnhandledInboundException(failure);
+          }
+        }
+      };
+    }
+  }
+
   private static final class Acceptor extends NioServerSocketChannel {
     private final ConnectionLimit limit;
     private final OpenChannels channels;
@@ -85,7 +125,7 @@ public final class GrpcConnections {
         if (!limit.admit(socket, socket.socket().getInetAddress().getHostAddress())) {
           return 0;
         }
-        connection = new NioSocketChannel(this, socket);
+        connection = new Connection(this, socket);
         connection.closeFuture().addListener(closed -> limit.closed(socket));
         channels.add(connection);
         accepted.add(connection);
