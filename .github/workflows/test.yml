@@ -8,11 +8,12 @@ permissions:
   contents: read
 jobs:
   verify:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
         java: [17, 25]
     steps:
       - uses: actions/checkout@v7
@@ -25,5 +26,5 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-jdk${{ matrix.java }}
+          name: reports-${{ matrix.os }}-jdk${{ matrix.java }}
           path: "**/target/*-reports"

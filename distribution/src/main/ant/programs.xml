@@ -41,6 +41,10 @@
       <fileset file="../examples/locks/target/locks.jar"/>
     </checksum>
     <echo file="${programs}/build" message="${sum}${line.separator}"/>
+    <!-- Whatever the umask: the image runs them as another user. -->
+    <chmod perm="a+rX" type="both">
+      <fileset dir="target" includes="programs/**"/>
+    </chmod>
   </target>
 
   <target name="trim-rocksdb" unless="rocksdb.trimmed">

@@ -7,6 +7,7 @@ import io.grpc.ServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.util.CertificateUtils;
 import io.rialto.admin.certificates.CertificateMaker;
+import io.rialto.admin.cluster.Ports;
 import io.rialto.metrics.PagePort;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -75,12 +75,9 @@ final class FaultyPorts implements Closeable {
         new Cause(endpoint(http.port()), null, "HTTP port: .*client address"));
   }
 
-  /** Bound, so that nobody else takes it, but not listening. */
+  /** Leased and not bound, because on macOS a bound port that does not listen is silent. */
   Cause refusing() throws IOException {
-    Socket bound = new Socket();
-    open.add(bound);
-    bound.bind(LOOPBACK);
-    return new Cause(endpoint(bound.getLocalPort()), null, "connection refused: start the node");
+    return new Cause(endpoint(Ports.free(1).get(0)), null, "connection refused: start the node");
   }
 
   Cause silent() throws IOException {

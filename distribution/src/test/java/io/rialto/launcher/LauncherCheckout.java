@@ -139,7 +139,7 @@ final class LauncherCheckout {
     List<String> all = new ArrayList<>(List.of("#!/bin/sh", "set -e"));
     all.addAll(List.of(lines));
     String jars = String.join(" ", JARS);
-    all.add("mkdir -p $(dirname " + jars + ")");
+    all.add("mkdir -p " + PROGRAMS);
     all.add("touch " + jars + "\n");
     script("mvnw", String.join("\n", all));
   }
@@ -174,6 +174,11 @@ final class LauncherCheckout {
   /** Runs a launcher as somebody who may read all of this checkout and write to none of it. */
   Ended runWithoutWriting(ProcessBuilder launcher) throws IOException, InterruptedException {
     if ("root".equals(System.getProperty("user.name"))) {
+      // The umask may have kept other users out.
+      assertThat(
+              run(new ProcessBuilder("chmod", "-R", "a+rX", root.getParent().toString()))
+                  .exitCode())
+          .isZero();
       // Root may write whatever the permissions say.
       launcher
           .command()

@@ -158,7 +158,7 @@ class ReplayVerbTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "named pipes were tried only on Linux")
   void aPipeIsReplayedOnceItHoldsACommand() throws Exception {
     assertThat(replayPiped("ADD|a|5\nADD|b|6\n")).isEqualTo(2);
     assertThat(error.toString().lines()).singleElement().asString().contains("in 2 lines");

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A JVM silently ignores an archive that does not fit, and then only starts more slowly. */
+@EnabledIfSystemProperty(
+    named = "java.vm.info",
+    matches = ".*sharing.*",
+    disabledReason = "this JDK has no default class data archive to build on")
 class ClassDataSharingIT {
 
   @Test

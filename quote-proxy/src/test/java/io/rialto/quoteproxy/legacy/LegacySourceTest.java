@@ -118,12 +118,13 @@ class LegacySourceTest {
 
   @Test
   void nobodyAtTheAddressIsASourceThatIsGone() throws IOException {
-    // Bound and not listening: nobody else can get the port.
-    try (Socket deaf = new Socket()) {
-      deaf.bind(new InetSocketAddress("127.0.0.1", 0));
-      assertThat(failureOf(new Endpoint("127.0.0.1", deaf.getLocalPort()), 60_000).kind())
-          .isEqualTo(SourceException.Kind.GONE);
+    // Closed, because on macOS a bound port that does not listen is silent.
+    Socket closed = new Socket();
+    try (closed) {
+      closed.bind(new InetSocketAddress("127.0.0.1", 0));
     }
+    assertThat(failureOf(new Endpoint("127.0.0.1", closed.getLocalPort()), 60_000).kind())
+        .isEqualTo(SourceException.Kind.GONE);
     assertThat(failureOf(new Endpoint("no-such-host.invalid", 1), 60_000))
         .hasMessageContaining("unknown host");
   }

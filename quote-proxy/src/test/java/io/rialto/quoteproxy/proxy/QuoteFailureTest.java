@@ -96,16 +96,16 @@ class QuoteFailureTest {
 
   @Test
   void aDeadSourceIsUnavailableAndFoundAgainWhenItIsBack() throws Exception {
-    // Bound and not listening: nobody else gets the port before the simulator does.
+    // Held until the proxy has its own port, and no longer: on macOS, a bound port is silent.
     Socket deaf = new Socket();
     deaf.bind(new InetSocketAddress("127.0.0.1", 0));
     Endpoint endpoint = new Endpoint("127.0.0.1", deaf.getLocalPort());
     try (ProxyUnderTest proxy = new ProxyUnderTest(directory, endpoint)) {
+      deaf.close();
       Status status = statusOf(proxy);
       assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
       assertThat(status.getDescription()).contains(endpoint.toString()).contains("connecting");
       assertThat(proxy.status().getFaultsMap()).containsExactly(entry("NO_CONNECTION", 4L));
-      deaf.close();
       try (QuoteSimulator simulator =
           QuoteSimulator.start(SimulatorOptions.standard(endpoint, 1).withDelayScale(0))) {
         assertThat(proxy.quote("ABC", "joe").getPriceCents()).isEqualTo(1_984);

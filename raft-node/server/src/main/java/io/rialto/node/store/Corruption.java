@@ -11,12 +11,17 @@ import org.rocksdb.Status;
  * help against a full disk, a missing permission or a failing fsync.
  */
 public final class Corruption {
+  /** EIO in the words of glibc and macOS, or of musl. */
+  private static final Pattern EIO = Pattern.compile("(Input/output|I/O) error");
+
   /**
    * RocksDB reports a missing file, an unreadable sector and a shortened manifest with other codes.
    */
   private static final Pattern LOST =
       Pattern.compile(
-          "(\\.sst|MANIFEST-\\d+|OPTIONS-\\d+): No such file or directory|While pread .*Input/output error|Column family not found");
+          "(\\.sst|MANIFEST-\\d+|OPTIONS-\\d+): No such file or directory|While pread .*"
+              + EIO.pattern()
+              + "|Column family not found");
 
   private Corruption() {}
 
@@ -34,6 +39,6 @@ public final class Corruption {
 
   /** Whether a failed read says that the disk has lost a sector (EIO). */
   public static boolean isUnreadable(IOException failure) {
-    return String.valueOf(failure.getMessage()).contains("Input/output error");
+    return EIO.matcher(String.valueOf(failure.getMessage())).find();
   }
 }

@@ -59,6 +59,8 @@ public final class NativeLibrary {
             Environment.getFallbackJniLibraryName("rocksdb"))
         .filter(Objects::nonNull)
         .map(System::mapLibraryName)
+        // On macOS, the JDK also tries the suffix that RocksDB's file has.
+        .flatMap(name -> Stream.of(name, name.replace(".dylib", ".jnilib")))
         .anyMatch(
             name ->
                 Stream.of(libraryPath.split(File.pathSeparator, -1))

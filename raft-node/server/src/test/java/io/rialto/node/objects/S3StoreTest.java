@@ -81,7 +81,7 @@ final class S3StoreTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
   void aFullLocalDiskIsNotBlamedOnTheStore() {
     serve(call -> reply(call, 200, "content"));
 

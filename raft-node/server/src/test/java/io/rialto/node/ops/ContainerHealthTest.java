@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image's health check, on processes that are written down as Linux shows them. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the script is for Linux containers")
 class ContainerHealthTest {
   private static final String NODE = "/opt/rialto/programs/raft-node.jar";
   private static final String PROXY = "/opt/rialto/programs/quote-proxy.jar";

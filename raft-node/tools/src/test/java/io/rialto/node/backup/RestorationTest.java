@@ -103,7 +103,7 @@ class RestorationTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc/self/mem")
   void aRecordOnABadSectorIsDamageAndEarlierPointsRemain() throws IOException {
     Path newest = folder.resolve("backups/0000000000000000256.txt");
     Files.delete(newest);
