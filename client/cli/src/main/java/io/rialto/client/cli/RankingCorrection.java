@@ -39,6 +39,10 @@ record RankingCorrection(
     Reply reply = send(request, page);
     // Users need a stored ranking, which may need these prices.
     boolean areUsersLeft = FinalRanking.isPending(reply) && users.getSerializedSize() > 0;
+    if (areUsersLeft) {
+      progress.accept(
+          "--leave-out and --put-back wait for the stored ranking: if you interrupt this, repeat them");
+    }
     while (FinalRanking.isPending(reply)) {
       reply = ranking.pause() ? send(prices, page) : FinalRanking.timedOut(reply);
     }
@@ -154,6 +158,10 @@ record RankingCorrection(
     boolean isHalted = find(page, price.getSymbol()).filter(ClosingText::isHalted).isPresent();
     progress.accept(
         countsAt(price.getSymbol(), price.getPriceCents())
+            + settledCents(page, price.getSymbol())
+                .filter(cents -> cents != price.getPriceCents())
+                .map(cents -> " instead of " + Money.format(cents))
+                .orElse("")
             + (isHalted
                 ? " for each share as it is held, before any split that is not entered"
                 : ""));

@@ -216,7 +216,7 @@ final class RulesVerb {
           && closedMillis < after.reply().getLogTimeMillis()
           && closedMillis != after.orElseThrow().getClosesMillis()) {
         complain(
-            "the contest is reopened: its final ranking is withdrawn, and no order is revived");
+            "the contest is reopened: its final ranking is withdrawn with its corrections, and no order is revived");
       }
     }
 

@@ -73,7 +73,7 @@ class RankingCorrectionTest {
     reply("");
 
     assertThat(run("--price $FB=1 --price KO=2 --leave-out bob --put-back cy").error())
-        .contains(" FB counts at 1.00");
+        .contains(" FB counts at 1.00 instead of 190.00");
     assertSent("2[bob][cy]");
   }
 

@@ -74,7 +74,7 @@ async function readStocks({ closing, warnings = [] }) {
 export async function correctRanking() {
   tell("");
   try {
-    if (!hasFormat9()) throw new Error("A correction needs storage format 9. Upgrade every node, and then run ./rialto cluster upgrade.");
+    if (!hasFormat9()) throw new Error("A correction needs storage format 9, which this cluster does not have. See cluster upgrade in docs/operating/upgrade.md.");
     /** @type {RankingPage} */
     const ranking = await query("GetRanking", { final: true, limit: SHOWN_MAX });
     const typed = await confirmed("Correct the final ranking", fields(await readStocks(ranking), ranking), "Apply correction", requestOf);
