@@ -87,9 +87,8 @@ abstract class CallVerb implements Callable<Integer> {
       complain(
           "this needs storage format 8, which the cluster does not have: upgrade all nodes, then"
               + " run ./rialto cluster upgrade");
-    } else if (reply.getCode() == ResultCode.INVALID_ARGUMENT
-        && reply.getMessage().contains("has fields or values that")) {
-      complain("the cluster's nodes are too old for this; see docs/operating/upgrade.md");
+    } else if (FormatRefusal.needsNewerNodes(reply.getCodeValue(), reply.getMessage())) {
+      complain(FormatRefusal.NODES_TOO_OLD);
     } else {
       explain(result.kind(), ReplyText.why(reply));
     }
