@@ -102,6 +102,10 @@ final class LinkedCheckout {
     }
   }
 
+  Path launcher() {
+    return root.resolve("rialto");
+  }
+
   Path write(String name, String text) throws IOException {
     return Files.writeString(root.resolve(name), text);
   }

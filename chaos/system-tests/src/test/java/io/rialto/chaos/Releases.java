@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import io.rialto.admin.cluster.Installation;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.promises.TrialCluster;
@@ -51,15 +52,24 @@ public final class Releases {
 
   /** Builds a release from Git history, and skips the test if the history lacks it. */
   public static Programs build(String commit) throws IOException, InterruptedException {
+    return Programs.below(runBuild(commit).resolve(commit));
+  }
+
+  /** As {@link #build}, but with every program; returns the release's launcher. */
+  static Path buildWhole(String commit) throws IOException, InterruptedException {
+    return runBuild(commit, "--whole").resolve(commit + "-whole/rialto");
+  }
+
+  private static Path runBuild(String... arguments) throws IOException, InterruptedException {
     Path root = BuiltPrograms.root();
     Process build =
-        new ProcessBuilder(root.resolve(".ci/build-release").toString(), commit)
+        new ProcessBuilder(Lists.asList(root.resolve(".ci/build-release").toString(), arguments))
             .redirectErrorStream(true)
             .start();
     String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assumeFalse(build.waitFor() == EXIT_NO_HISTORY, output);
     assertThat(build.exitValue()).as(output).isZero();
-    return Programs.below(root.resolve("target/releases").resolve(commit));
+    return root.resolve("target/releases");
   }
 
   /** The committed node of 55fe98b, with the Ratis that it ran on and today's other libraries. */
