@@ -1,6 +1,5 @@
 package io.rialto.node.machine.trading;
 
-
 /**
  * Which of a stock's prices counts in a closing (docs/concepts/closings.md). Each event takes what
  * the closing knows of the stock, and returns what it knows afterwards.
