@@ -72,11 +72,22 @@ final class Predecessors {
       return;
     }
     watch(line);
-    switch (CommandResult.Kind.of(late.getReply().getCodeValue())) {
-      case DONE -> line.settled(late.getSequence());
-      case REJECTED, RETRY -> line.refused(late.getSequence(), stream);
-      case UNKNOWN -> {}
+    Reply reply = late.getReply();
+    CommandResult.Kind kind = CommandResult.Kind.of(reply.getCodeValue());
+    if (kind == CommandResult.Kind.DONE
+        || (kind == CommandResult.Kind.REJECTED && isStored(reply))) {
+      answered(
+          sessions.current(),
+          line,
+          new CommandResult(kind, reply, late.getSession(), late.getSequence(), 1),
+          reply);
+    } else if (kind != CommandResult.Kind.UNKNOWN) {
+      line.refused(late.getSequence(), stream);
     }
+  }
+
+  private static boolean isStored(Reply rejection) {
+    return rejection.getLogIndex() != 0 && !Readings.isAboutTheCaller(rejection);
   }
 
   /** Starts the resolves that commands wait for, and queues the commands that wait no longer. */
