@@ -66,7 +66,7 @@ public record Relocation(ClusterDirectory directory, Path data) {
   private Optional<String> doubt() throws IOException {
     if (directory.original().isPresent()) {
       ClusterDirectory other = directory.original().orElseThrow();
-      if (ClusterDirectory.isSame(directory.origin(), directory.path())) {
+      if (!ClusterDirectory.isSame(directory.origin(), other.path())) {
         return Optional.of("the cluster has since run in " + other.path());
       }
       return StoredCluster.hasData(other.withPaths(other::here))
@@ -81,7 +81,8 @@ public record Relocation(ClusterDirectory directory, Path data) {
     }
     if (isRunning()) {
       for (Path node : StoredCluster.nodeDirectories(data)) {
-        if (ClusterDirectory.isInUse(node)) {
+        // A copy made of hard links shows its original's lock.
+        if (ClusterDirectory.isInUse(node) && !StoredCluster.isHardLinked(node)) {
           return Optional.empty();
         }
       }

@@ -44,6 +44,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
   private static final int INDEX_OF_ENTRY = 2;
   private static final int CONFIGURATION_OF_ENTRY = 4;
   private static final int PEER_OF_CONFIGURATION = 1;
+  private static final int LISTENER_OF_CONFIGURATION = 3;
   private static final int ID_OF_PEER = 1;
 
   /** There while a node is at work on the directory, and locked. */
@@ -140,23 +141,31 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
       if (Files.exists(node.resolve("archive-cache"))) {
         return Optional.of("it has used an archive");
       }
-      if (ClusterCopy.isHardLink(node.resolve(IDENTITY))
+      if (isHardLinked(node)
           || Stream.of(node, node.resolve("raft"), node.resolve("live"))
               .anyMatch(Files::isSymbolicLink)) {
         return Optional.of("its files are links");
       }
       for (Path configuration : engineFiles(node, CONFIGURATION)) {
         try {
-          readConfiguration(configuration, configurations);
+          readConfiguration(configuration, configurations, PEER_OF_CONFIGURATION);
+          readConfiguration(configuration, configurations, LISTENER_OF_CONFIGURATION);
         } catch (ClusterException damaged) {
           return Optional.of(configuration + " is damaged");
         }
       }
     }
     return configurations.isEmpty()
-            || ClusterLayout.members(cluster).containsAll(configurations.lastEntry().getValue())
+            || cluster.nodes().stream()
+                .map(ClusterFile.Node::id)
+                .toList()
+                .containsAll(configurations.lastEntry().getValue())
         ? Optional.empty()
         : Optional.of("it has members that run elsewhere");
+  }
+
+  static boolean isHardLinked(Path node) throws IOException {
+    return ClusterCopy.isHardLink(node.resolve(IDENTITY));
   }
 
   /** The cluster whose nodes keep their data below a folder; empty if there is none. */
@@ -169,7 +178,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
       clusters.add(identity.getProperty("cluster", ""));
       found.add(identity.getProperty("node", ""));
       for (Path configuration : engineFiles(directory, CONFIGURATION)) {
-        readConfiguration(configuration, configurations);
+        readConfiguration(configuration, configurations, PEER_OF_CONFIGURATION);
       }
     }
     if (found.isEmpty()) {
@@ -229,14 +238,15 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
 
   /** Adds the members that one names to those of its log index. */
   private static void readConfiguration(
-      Path configuration, NavigableMap<Long, Set<String>> configurations) throws IOException {
+      Path configuration, NavigableMap<Long, Set<String>> configurations, int field)
+      throws IOException {
     try {
       UnknownFieldSet entry = UnknownFieldSet.parseFrom(Files.readAllBytes(configuration));
       long index = entry.getField(INDEX_OF_ENTRY).getVarintList().stream().findFirst().orElse(0L);
       Set<String> members = configurations.computeIfAbsent(index, first -> new TreeSet<>());
       for (ByteString whole : entry.getField(CONFIGURATION_OF_ENTRY).getLengthDelimitedList()) {
         UnknownFieldSet peers = UnknownFieldSet.parseFrom(whole);
-        for (ByteString peer : peers.getField(PEER_OF_CONFIGURATION).getLengthDelimitedList()) {
+        for (ByteString peer : peers.getField(field).getLengthDelimitedList()) {
           UnknownFieldSet fields = UnknownFieldSet.parseFrom(peer);
           fields.getField(ID_OF_PEER).getLengthDelimitedList().stream()
               .map(ByteString::toStringUtf8)

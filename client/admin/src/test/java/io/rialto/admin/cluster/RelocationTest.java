@@ -219,7 +219,8 @@ class RelocationTest {
 
     adopt(b, null, Kind.MOVED);
     assertThat(ClusterFile.load(b).endpoints()).isEqualTo(original.endpoints());
-    assertThat(kind(work.resolve("c"))).contains(Kind.COPIED);
+    assertThatThrownBy(() -> adopt(work.resolve("c"), null, null))
+        .hasMessageContaining("has since run in " + b);
   }
 
   @Test
@@ -236,12 +237,18 @@ class RelocationTest {
     assertThat(kind(b)).contains(Kind.MOVED);
     Files.write(voters, new byte[] {34, 6, 10, 4, 10, 2, 'n', '2'});
     assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("run elsewhere");
+    // And one with n2 as a read replica.
+    Files.write(voters, new byte[] {34, 6, 26, 4, 10, 2, 'n', '2'});
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("run elsewhere");
 
     Files.createLink(work.resolve("link"), b.resolve("n1/identity.properties"));
     assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("are links");
 
     ProcessLedger.load(b, original).with("n1", ProcessMark.of(ProcessHandle.current())).save(b);
-    assertThat(kind(b)).isEmpty();
+    try (RandomAccessFile lock = new RandomAccessFile(b + "/n1/raft/g/in_use.lock", "rw")) {
+      lock.getChannel().lock();
+      assertThat(kind(b)).isEmpty();
+    }
     assertThatThrownBy(() -> adopt(b, null, Kind.MOVED)).hasMessageContaining("still runs");
     assertThatThrownBy(() -> Relocation.view(b, null, line -> {}))
         .hasMessageContaining("or copied");
