@@ -242,7 +242,8 @@ public record Relocation(ClusterDirectory directory, Path data) {
         data
             + " holds no node of the cluster in "
             + directory.path()
-            + ": name its data with --data, or put back the nodes' identity.properties");
+            + ": name its data with --data, or put back the nodes' identity.properties"
+            + " and let this user read them");
   }
 
   /** The stored file with today's paths. */
