@@ -936,7 +936,7 @@
         <skipSeparateITs>true</skipSeparateITs>
       </properties>
     </profile>
-    <!-- Breaks the code on purpose, one patch after the other, and shows which test notices: docs/coding/mutants.md. -->
+    <!-- Breaks the code on purpose, one patch after the other, and shows which test notices: chaos/mutants/README.md. -->
     <profile>
       <id>mutants</id>
       <properties>

@@ -61,7 +61,7 @@
   </build>
 
   <profiles>
-    <!-- docs/coding/fuzzing.md -->
+    <!-- chaos/fuzz/README.md -->
     <profile>
       <id>fuzz</id>
       <activation>

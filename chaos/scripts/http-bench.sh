@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures HTTP writes and linearizable reads with wrk, on a temporary cluster of three nodes (docs/reference/benchmarks.md).
+# Measures HTTP writes and linearizable reads with wrk, on a temporary cluster of three nodes (chaos/bench/README.md).
 # RIALTO names another launcher, and WRITES=commands writes through /commands instead of /transfers.
 set -eu
 scripts=$(dirname "$0")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What chaos may import, and which of its packages may import which (docs/coding/layout.md). */
+/** What chaos may import, and which of its packages may import which (docs/architecture.md). */
 class ArrowsTest {
   private static JavaClasses module;
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which modules may depend on which (docs/coding/layout.md). */
+/** Which modules may depend on which (docs/architecture.md). */
 class ModuleDependenciesTest {
   private static final Path ROOT = BuiltPrograms.root();
 

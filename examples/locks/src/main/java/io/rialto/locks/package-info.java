@@ -1,5 +1,5 @@
 /**
- * A lock service (docs/coding/locks.md). Like any custom state machine, it knows only {@code
+ * A lock service (examples/locks/README.md). Like any custom state machine, it knows only {@code
  * io.rialto.machine}.
  */
 package io.rialto.locks;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Records as lines of JSON (docs/reference/history.md): a record's components are its fields. */
+/** Records as lines of JSON (chaos/checker/README.md): a record's components are its fields. */
 final class HistoryLine {
 
   private static final ObjectMapper JSON = new ObjectMapper();

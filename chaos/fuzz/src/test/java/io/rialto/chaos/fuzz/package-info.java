@@ -1,5 +1,5 @@
 /**
- * Runs the fuzz targets, on their seeds or under Jazzer (docs/coding/fuzzing.md). Each target is in
+ * Runs the fuzz targets, on their seeds or under Jazzer (chaos/fuzz/README.md). Each target is in
  * the package of its parser, so that no parser has to be public. Nothing here imports Jazzer: the
  * ordinary build must not need it.
  */

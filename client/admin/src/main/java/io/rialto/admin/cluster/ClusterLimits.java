@@ -24,7 +24,7 @@ public final class ClusterLimits {
   /**
    * In clusters of minutes: a follower that hears nothing for this long, or up to twice, starts an
    * election. Shorter than a node's own default, which bears full load for as long as one likes
-   * (docs/operating/failover.md): there is no network between these. It decides how soon a leader
+   * (docs/operating/capacity.md): there is no network between these. It decides how soon a leader
    * is succeeded that is stopped or cut off; one that dies is noticed by its connections' end.
    */
   static final Duration ELECTION_TIMEOUT_MIN = Duration.ofMillis(500);

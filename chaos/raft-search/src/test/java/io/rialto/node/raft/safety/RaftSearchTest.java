@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /**
  * Runs the seeded searches on fixed seeds, or with {@code -Drialto.raft.seconds=N} on new ones for
- * that long each. docs/coding/raft-search.md has the other properties.
+ * that long each. chaos/raft-search/README.md has the other properties.
  */
 @Tag("P1")
 @Timeout(value = 7, unit = TimeUnit.DAYS)

@@ -4,6 +4,6 @@
  * packages.
  *
  * <p>The patches inside Ratis' own classes are in the module {@code raft-node/ratis}.
- * docs/reference/ratis.md lists every change with its test; check each before upgrading Ratis.
+ * raft-node/ratis/README.md lists every change with its test; check each before upgrading Ratis.
  */
 package io.rialto.node.raft.ratis;
