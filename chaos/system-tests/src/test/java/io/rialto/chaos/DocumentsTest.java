@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +34,14 @@ class DocumentsTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
   private static final Pattern PAGE = Pattern.compile("\\b(docs/[a-z/-]+\\.md)(?:#([a-z0-9-]+))?");
+
+  /** A path from the root. One that continues a variable or another path does not match. */
+  private static final Pattern README =
+      Pattern.compile("(?<![\\w./$}-])((?:\\.?\\w[\\w.-]*/)+README\\.md)(?:#([a-z0-9-]+))?");
+
+  /** Scripts have no suffix. */
+  private static final Pattern SOURCE_NAME =
+      Pattern.compile("[\\w-]+|.*\\.(java|proto|py|js|ts|sh|pml|xml|ya?ml|flags|conf)");
 
   @Test
   void everyTestThatADocumentNamesExists() throws IOException {
@@ -97,15 +112,23 @@ class DocumentsTest {
   void everyPageThatAnAlertOrAMessageNamesExists() throws IOException {
     List<Path> sources = new ArrayList<>(files("src/main", ".java"));
     sources.add(ROOT.resolve("distribution/monitoring/alerts.yml"));
-    List<String> broken = new ArrayList<>();
-    for (Path source : sources) {
-      for (MatchResult named : matches(PAGE, source)) {
-        if (!resolves(ROOT.resolve(named.group(1)), named.group(2))) {
-          broken.add(ROOT.relativize(source) + " names " + named.group());
-        }
-      }
-    }
-    assertThat(broken).isEmpty();
+    assertThat(brokenReferences(PAGE, sources)).isEmpty();
+  }
+
+  @Test
+  void everyReadmeThatASourceFileNamesExists() throws IOException {
+    List<Path> sources = checkout(SOURCE_NAME.asMatchPredicate());
+    assertThat(sources).contains(ROOT.resolve(".ci/run"), ROOT.resolve("pom.xml"));
+    assertThat(brokenReferences(README, sources)).isEmpty();
+  }
+
+  @Test
+  void theReadmesBesideTheCodeAreAmongTheDocuments() throws IOException {
+    assertThat(documents())
+        .contains(
+            ROOT.resolve("README.md"),
+            ROOT.resolve(".ci/README.md"),
+            ROOT.resolve("raft-node/server/src/test/resources/fixtures/README.md"));
   }
 
   @Test
@@ -114,6 +137,22 @@ class DocumentsTest {
     List<Path> listed =
         matches(LINK, index).stream().map(link -> index.resolveSibling(link.group(1))).toList();
     assertThat(files("docs", ".md")).filteredOn(page -> !page.equals(index)).isSubsetOf(listed);
+  }
+
+  /** The pattern's groups are a path from the root and an optional anchor. */
+  private static List<String> brokenReferences(Pattern pattern, List<Path> sources)
+      throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path source : sources) {
+      // Paths are ASCII, and a file without a suffix need not be text.
+      String text = Files.readString(source, StandardCharsets.ISO_8859_1);
+      for (MatchResult named : pattern.matcher(text).results().toList()) {
+        if (!resolves(ROOT.resolve(named.group(1)), named.group(2))) {
+          broken.add(ROOT.relativize(source) + " names " + named.group());
+        }
+      }
+    }
+    return broken;
   }
 
   /** Anchors are made from headings as GitHub makes them; null is the page's top. */
@@ -128,13 +167,44 @@ class DocumentsTest {
         .anyMatch(words -> words.replace(' ', '-').equals(anchor));
   }
 
-  private static List<Path> documents() throws IOException {
-    List<Path> documents = new ArrayList<>(files("docs", ".md"));
-    documents.add(ROOT.resolve("README.md"));
+  private static Set<Path> documents() throws IOException {
+    Set<Path> documents = new TreeSet<>(files("docs", ".md"));
+    documents.addAll(checkout("README.md"::equals));
     documents.add(ROOT.resolve("CONTRIBUTING.md"));
     documents.add(ROOT.resolve("CHANGELOG.md"));
     documents.add(ROOT.resolve("SECURITY.md"));
     return documents;
+  }
+
+  /** The checkout's files with such a name. It may have no Git directory to ask. */
+  private static List<Path> checkout(Predicate<String> name) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Files.walkFileTree(
+        ROOT,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            return folder.equals(ROOT) || holdsSources(folder.getFileName().toString())
+                ? FileVisitResult.CONTINUE
+                : FileVisitResult.SKIP_SUBTREE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (attributes.isRegularFile() && name.test(file.getFileName().toString())) {
+              found.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return found;
+  }
+
+  /** Builds, tools and clusters write to the other folders, also while this test runs. */
+  private static boolean holdsSources(String folder) {
+    return folder.startsWith(".")
+        ? folder.equals(".ci")
+        : !Set.of("target", "build", "node_modules", "venv").contains(folder);
   }
 
   /** Files below a folder of this name, of the root or of a module. */
