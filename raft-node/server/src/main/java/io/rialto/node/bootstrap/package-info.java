@@ -6,5 +6,7 @@
  * the others before it starts its engine, and says whom it waits for.
  *
  * <p>Knows neither the engine nor trading: it speaks with other nodes as any client does.
+ *
+ * <p>It also obtains the node's vote floor (docs/concepts/vote-floor.md).
  */
 package io.rialto.node.bootstrap;

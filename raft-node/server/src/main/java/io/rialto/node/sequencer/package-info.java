@@ -6,5 +6,7 @@
  *
  * <p>Holds no trading rule and no state that matters: whatever is lost here, a client sends again,
  * and the machine recognises it. Knows the contract's messages, and no connection.
+ *
+ * <p>Must not import {@code trading} or {@code plugged}.
  */
 package io.rialto.node.sequencer;

@@ -16,6 +16,10 @@ import java.util.function.Consumer;
  * part at a time. It speaks only for the keys below {@link #scannedTo}, so it is never wrong that a
  * key is missing. When it is too full, it only says "maybe" more often.
  *
+ * <p>So after a restart or a snapshot install, every 256 lookups of new ids pay for scanning 8,192
+ * stored ones. A full filter is built again: larger, or without the ids that have expired. It
+ * changes no result, because RocksDB decides each "maybe".
+ *
  * <p>Only for the thread that brings the store's rows.
  */
 final class KeyFilter {

@@ -13,7 +13,15 @@ import java.util.function.Supplier;
 
 /**
  * Remembers where the database has many tombstones and no row. RocksDB keeps a tombstone for each
- * deleted key until a compaction drops it, and its iterators step over them one by one.
+ * deleted key until a compaction drops it, and its iterators step over them one by one. A queue
+ * that has delivered 100,000 jobs would take 100,000 steps to find its first row. So when a scan
+ * passes 16 or more tombstones between two rows, the range is remembered, and later scans jump over
+ * it. A new row cuts the range in two. The runtime's {@code TableChanges} does the same for the
+ * rows that an entry has deleted itself.
+ *
+ * <p>The ranges are a cache in memory, and change no result. After a restart or a snapshot install,
+ * the first scan of each range steps through it again. A table has at most 4,096 of them; beyond
+ * that, half are forgotten and found again when they are needed.
  *
  * <p>Scans find the ranges, and writes cut them. A range is cut just after the write, while the new
  * rows are still among the {@link GatheredRows}. So who looks there first misses none. Thread-safe.

@@ -3,5 +3,7 @@
  * answers its gRPC methods.
  *
  * <p>The only package of the server that imports the trading module. Holds no trading rule.
+ *
+ * <p>Only the start of a program may import it.
  */
 package io.rialto.node.trading;

@@ -42,7 +42,7 @@ class FixturesTest {
 
   static List<Path> versions() throws IOException, URISyntaxException {
     URL fixtures = FixturesTest.class.getResource("/fixtures");
-    return list(Path.of(fixtures.toURI()));
+    return list(Path.of(fixtures.toURI())).stream().filter(Files::isDirectory).toList();
   }
 
   static List<Path> logs() throws IOException, URISyntaxException {

@@ -6,5 +6,7 @@
  * {@code OperationDesk} decides what is executed and what was already. {@code Rows} lays an entry's
  * changes over what is stored, {@code HashChain} takes them in. {@code Table} and {@code Outcome}
  * list the numbers of all machines, so that none is given twice.
+ *
+ * <p>Imports only the JDK and {@code machine.rows}.
  */
 package io.rialto.node.machine.chassis;
