@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Regenerates the figures of docs/performance.md in a checkout. Runs each part's benchmarks,"
           + " stores their results in docs/figures for this major version of the JDK, and renders"
-          + " the tables and charts. Each part takes under an hour; the first four need etcd."
+          + " the tables and charts. A part takes up to 70 minutes; the first four need etcd."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -64,20 +64,20 @@ final class BenchFiguresVerb implements Callable<Integer> {
   @Option(
       names = "--warmup",
       paramLabel = "N",
-      defaultValue = "300",
+      defaultValue = "180",
       description = "Seconds of load before the steady state (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      description = "Duration of each measurement in seconds (default: 120; 900 in unary).")
+      description = "Seconds of each measurement (default: 60; 30 in latency, 900 in unary).")
   private Integer seconds;
 
   @Option(
       names = "--kills",
       paramLabel = "N",
-      defaultValue = "50",
+      defaultValue = "15",
       description = "Number of times to kill the leader in failover (default: ${DEFAULT-VALUE}).")
   private int kills;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A set of figures that is measured on its own, in under an hour with the default settings. */
+/** A set of figures that is measured on its own. */
 public enum FigurePart {
   THROUGHPUT("Throughput"),
   LATENCY("Latency"),
@@ -35,13 +35,18 @@ public enum FigurePart {
 
   /** The words after {@code rialto bench} for each run. A run with etcd is one pair. */
   List<String> commands(FigureSettings settings) {
-    int seconds = settings.seconds().orElse(this == UNARY ? 15 * MINUTE : 2 * MINUTE);
+    int seconds =
+        settings.seconds().orElse(this == UNARY ? 15 * MINUTE : this == LATENCY ? 30 : MINUTE);
     String window = " --warmup " + settings.warmUpSeconds() + " --seconds " + seconds;
     String pair = " --compare etcd --fresh " + Math.min(MINUTE, settings.warmUpSeconds()) + window;
     String tail =
         " --serial " + Math.min(SERIAL_SECONDS, seconds) + " --idle " + Math.min(MINUTE, seconds);
+    // etcd gets the same puts whatever Rialto's commands are, so one run of it serves all three.
+    String trading = "throughput --clients 1 --in-flight 8192" + window + " --commands ";
+    List<String> round = List.of(trading + "orders", trading + "transfers", "throughput" + pair);
     return switch (this) {
-      case THROUGHPUT -> Collections.nCopies(settings.pairs(), "throughput" + pair);
+      case THROUGHPUT ->
+          Collections.nCopies(settings.pairs(), round).stream().flatMap(List::stream).toList();
       case LATENCY -> Collections.nCopies(settings.pairs(), "latency --rate 500" + pair + tail);
       case MILLION ->
           Collections.nCopies(settings.pairs(), "throughput --users 1000000 --heap 2048" + pair);

@@ -6,6 +6,7 @@ import io.rialto.chaos.chart.BarChart;
 import io.rialto.chaos.experiments.MarkdownTable;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,18 +28,7 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
   private static final Field CPU = new Field("CPU per request, µs", "/cpuMicrosPerCommand");
   private static final Field REQUESTS = new Field("requests/s", "/commandsPerSecond");
 
-  private static final List<Field> LOAD =
-      List.of(
-          REQUESTS,
-          DONE,
-          REJECTED,
-          P50,
-          P99,
-          CPU,
-          new Field("of that, load generator", "/cpuMicrosPerCommandByPart/client"),
-          new Field("CPU per log entry, µs", "/cpuMicrosPerEntry"),
-          new Field("requests per log entry", "/commandsPerEntry"),
-          new Field("cores used", "/cpuCores"));
+  private static final List<Field> LOAD = List.of(REQUESTS, DONE, REJECTED, P50, P99);
 
   private static final List<Field> AFTER_LOAD =
       List.of(
@@ -57,12 +47,12 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
   static FigureSection of(FigurePart part, List<JsonNode> runs) {
     JsonNode first = runs.get(0);
     return switch (part) {
-      case THROUGHPUT, MILLION -> text(pairs(runs));
+      case THROUGHPUT, MILLION -> text(throughput(runs));
       case LATENCY ->
           text(pairs(runs) + "\n" + table("after that load", AFTER_LOAD, SYSTEMS, runs));
       case RATES -> rates(first);
       case UNARY -> unary(first);
-      case USERS -> text(users(runs));
+      case USERS -> text(rows("users", runs, List.of(REQUESTS, DONE, REJECTED, CPU)));
       case FAILOVER -> text(failover(first));
       case RESTART -> text(restart(first));
     };
@@ -70,6 +60,13 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
 
   private static FigureSection text(String markdown) {
     return new FigureSection(markdown, Optional.empty());
+  }
+
+  /** Orders and transfers are the runs without etcd, which the results of 0.3.0 lack. */
+  private static String throughput(List<JsonNode> runs) {
+    List<JsonNode> alone = runs.stream().filter(run -> !run.has("etcd")).toList();
+    return (alone.isEmpty() ? "" : rows("commands", alone, LOAD) + "\nThe older commands:\n\n")
+        + pairs(runs.stream().filter(run -> run.has("etcd")).toList());
   }
 
   private static String pairs(List<JsonNode> runs) {
@@ -145,8 +142,7 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
   }
 
   private static FigureSection unary(JsonNode run) {
-    List<JsonNode> minutes = new ArrayList<>();
-    run.required("perMinute").forEach(minutes::add);
+    List<JsonNode> minutes = run.required("perMinute").valueStream().toList();
     List<String> names =
         IntStream.rangeClosed(1, minutes.size()).mapToObj(n -> "minute " + n).toList();
     List<BarChart.Series> series =
@@ -156,15 +152,17 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
         Optional.of(BarChart.even("Latency of unary calls over time", "ms", names, series)));
   }
 
-  private static String users(List<JsonNode> runs) {
-    List<Field> columns = List.of(REQUESTS, DONE, REJECTED, CPU);
-    MarkdownTable table = new MarkdownTable(0, line("users", columns.stream().map(Field::name)));
-    for (JsonNode run : runs) {
-      table.row(
-          line(
-              whole(run.get("users")),
-              columns.stream().map(column -> Medians.of(List.of(run), column.pointer))));
-    }
+  /** A row for each value that the runs have in a field. */
+  private static String rows(String field, List<JsonNode> runs, List<Field> columns) {
+    MarkdownTable table = new MarkdownTable(0, line(field, columns.stream().map(Field::name)));
+    runs.stream()
+        .collect(
+            Collectors.groupingBy(run -> run.get(field), LinkedHashMap::new, Collectors.toList()))
+        .forEach(
+            (key, same) -> {
+              Stream<String> cells = columns.stream().map(each -> Medians.of(same, each.pointer));
+              table.row(line(key.isNumber() ? whole(key) : key.asText(), cells));
+            });
     return table.text();
   }
 

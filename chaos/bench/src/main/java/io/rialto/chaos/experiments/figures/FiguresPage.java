@@ -113,24 +113,18 @@ public record FiguresPage(Path docs) {
       }
       StringBuilder sections = new StringBuilder();
       for (PartResults results : stored) {
-        sections.append(section(part, results));
+        sections.append(section(part, results, old.split("\n#|<!-- ", 2)[0]));
       }
       page.replace(from + begin.length(), to, sections.toString());
     }
     OutputFile.write(file(), page.toString().replace("\n", old.contains("\r\n") ? "\r\n" : "\n"));
   }
 
-  /** Writes the chart, and returns the Markdown. */
-  private String section(FigurePart part, PartResults results) throws IOException {
+  /** Writes the chart, and returns the Markdown. It omits hardware that the page's intro names. */
+  private String section(FigurePart part, PartResults results, String intro) throws IOException {
     FigureSection section = FigureSection.of(part, results.results());
-    String text =
-        "## "
-            + part.title()
-            + " on JDK "
-            + results.provenance().jdkMajor()
-            + "\n"
-            + section.markdown()
-            + "\n";
+    String text = "### " + part.title() + " on JDK " + results.provenance().jdkMajor() + "\n";
+    text += section.markdown() + "\n";
     // The table of rates says so in its cells.
     if (part != FigurePart.RATES && results.hasUnsent()) {
       text += "**Overloaded:** some requests were never sent, so latencies are lower bounds.\n\n";
@@ -140,21 +134,22 @@ public record FiguresPage(Path docs) {
       OutputFile.write(docs.resolve(chart), section.chart().get().svg());
       text += "![" + part.title() + "](" + chart + ")\n\n";
     }
-    return text + source(part, results) + "\n";
+    return text + source(part, results, intro) + "\n";
   }
 
-  private static String source(FigurePart part, PartResults results) {
+  private static String source(FigurePart part, PartResults results, String intro) {
     Provenance of = results.provenance();
     List<String> commands =
         results.runs().stream().map(PartResults.Run::command).distinct().toList();
-    String etcd = results.results().get(0).at("/etcd/version").asText();
+    int runs = results.runs().size();
+    String etcd = results.results().get(runs - 1).at("/etcd/version").asText();
     StringBuilder text = new StringBuilder();
     text.append("Measured on " + of.date() + " with " + of.build() + ", ");
     text.append(of.trained() ? "trained" : "not trained").append(", JDK " + of.jdk());
     text.append(etcd.isEmpty() ? "" : " and etcd " + etcd);
-    text.append(",\non " + of.cores() + " cores (" + of.cpu() + ").\n");
+    String hardware = of.cores() + " cores (" + of.cpu() + ")";
+    text.append(intro.contains(hardware) ? ".\n" : ",\non " + hardware + ".\n");
     text.append("[Raw results](" + FOLDER + "/" + results.fileName(part) + ".json) of ");
-    int runs = results.runs().size();
     text.append(
         runs > commands.size()
             ? runs + " runs, shown as median (range), of:\n"

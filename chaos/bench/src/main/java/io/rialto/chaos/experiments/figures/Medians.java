@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Formats a field of several runs as its median and range. */
 final class Medians {
@@ -21,11 +20,7 @@ final class Medians {
     double[] values =
         runs.stream()
             .map(run -> run.requiredAt(pointer))
-            .flatMap(
-                field ->
-                    field.isArray()
-                        ? StreamSupport.stream(field.spliterator(), false)
-                        : Stream.of(field))
+            .flatMap(field -> field.isArray() ? field.valueStream() : Stream.of(field))
             .mapToDouble(JsonNode::asDouble)
             .sorted()
             .toArray();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FiguresPageTest {
   private static final Path DOCS = Path.of("../../docs");
   private static final FigureSettings SETTINGS =
-      new FigureSettings(3, 300, OptionalInt.empty(), 50, 1_000);
+      new FigureSettings(3, 180, OptionalInt.empty(), 15, 1_000);
   private static final String EMPTY =
       Stream.of(FigurePart.values())
           .map(part -> "<!-- figures: " + part + " -->\n<!-- end of figures -->\n")
@@ -74,49 +74,54 @@ class FiguresPageTest {
 
     assertThat(text)
         .contains(
-            "## Latency on JDK 25",
+            "### Latency on JDK 25",
             "| requests/s | 500 (400 to 900) | 1,000 | 1,000 | 1,000 |",
             "| rejected by a rule/s | 300 |",
             "| idle: RSS per node, MB | 205 (200 to 210) |",
             "2026-01-02 with rialto 1 (abc1234), not trained, JDK 25.0.1 and etcd 3.4.23",
             "2 cores (Some CPU)",
             "3 runs",
-            "--fresh 60 --warmup 300 --seconds 120 --serial 20 --idle 60");
+            "--fresh 60 --warmup 180 --seconds 30 --serial 20 --idle 30");
     assertThat(docs.resolve("figures/latency-jdk25.json"))
         .content()
         .doesNotContain("\"perSecond\"");
   }
 
   @Test
-  void aMillionAccountsAreComparedWithEtcdInPairs() throws Exception {
-    assertThat(measure(FigurePart.MILLION, 25, pair(900), pair(400), pair(500)))
-        .contains(
-            "## A million accounts on JDK 25",
-            "| requests/s | 500 (400 to 900) | 1,000 |",
-            "throughput --users 1000000 --heap 2048 --compare etcd");
+  void ordersAndTransfersComeFirstInEachRound() throws Exception {
+    ObjectNode[] runs = new ObjectNode[9];
+    for (int n = 0; n < runs.length; n++) {
+      runs[n] = n % 3 == 2 ? pair(100 + n) : LoadOutcomes.json().put("commandsPerSecond", 100 + n);
+      runs[n].put("commands", List.of("orders", "transfers", "workload").get(n % 3));
+    }
+    assertThat(measure(FigurePart.THROUGHPUT, 25, runs))
+        .containsSubsequence("| orders | 103 (100 to 106)", "| transfers | 104 (101 to 107)")
+        .containsSubsequence("| requests/s | 105 (102 to 108) | 1,000 |", "etcd 3.4.23")
+        .containsSubsequence("--commands orders", "--commands transfers", "--compare etcd");
   }
 
   @Test
   void anInterruptedPartKeepsTheEarlierFiguresAndResumes() throws Exception {
-    String earlier = measure(FigurePart.THROUGHPUT, 25, pair(1), pair(2), pair(3));
+    String earlier = measure(FigurePart.MILLION, 25, pair(1), pair(2), pair(3));
 
-    assertThatThrownBy(() -> measure(FigurePart.THROUGHPUT, 25, pair(400), pair(500)))
+    assertThatThrownBy(() -> measure(FigurePart.MILLION, 25, pair(400), pair(500)))
         .hasMessage("void");
     page.render();
     assertThat(page.file()).hasContent(earlier);
 
-    assertThat(measure(FigurePart.THROUGHPUT, 25, pair(600))).contains("500 (400 to 600)");
-    assertThat(docs.resolve("figures/throughput-jdk25.partial")).doesNotExist();
+    assertThat(measure(FigurePart.MILLION, 25, pair(600)))
+        .contains("500 (400 to 600)", "--users 1000000 --heap 2048 --compare etcd");
+    assertThat(docs.resolve("figures/million-jdk25.partial")).doesNotExist();
   }
 
   @ParameterizedTest
   @CsvSource({"abc1234, def5678", "abc1234-dirty, abc1234-dirty"})
   void runsOfOtherCodeAreNotResumed(String first, String second) throws Exception {
     commit = first;
-    assertThatThrownBy(() -> measure(FigurePart.THROUGHPUT, 25, pair(1))).hasMessage("void");
+    assertThatThrownBy(() -> measure(FigurePart.MILLION, 25, pair(1))).hasMessage("void");
 
     commit = second;
-    assertThat(measure(FigurePart.THROUGHPUT, 25, pair(400), pair(500), pair(600)))
+    assertThat(measure(FigurePart.MILLION, 25, pair(400), pair(500), pair(600)))
         .contains("500 (400 to 600)");
   }
 
