@@ -104,7 +104,9 @@ class ThreeMachinesIT {
                     .contains(
                         "n2.2", ADDRESSES + "14:7001", "the 3 that answer hold identical state")
                     .doesNotContain(ADDRESSES + "12"));
-    assertThat(yours.ok(ROOT, summary)).contains("1000.00");
+    assertThat(yours.ok(ROOT, "cd " + FOLDER + " && rialto transfers list alice" + CLUSTER))
+        .contains("10000.00");
+    assertThat(yours.ok(ROOT, summary)).contains("ABC");
     assertThat(yours.run("nobody", summary).words()).contains("NOT_LOGGED_IN");
     await()
         .atMost(PATIENCE)

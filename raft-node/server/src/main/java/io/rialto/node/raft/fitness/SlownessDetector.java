@@ -25,6 +25,21 @@ import java.util.stream.Stream;
  * <p>An overloaded leader waits for a CPU while its followers do not, and so would its successor.
  * Waiting therefore counts only against peers that have shown that they can get twice as much CPU.
  *
+ * <p>It reports a problem in these cases:
+ *
+ * <ul>
+ *   <li>{@code slow-disk}: in 8 of the last 10 seconds, fsyncs took at least 20 ms, five times as
+ *       long as the peers', and five times as long as the node's own wait for a CPU.
+ *   <li>{@code slow-disk}: a log write has hung for 5 s, whatever the peers do.
+ *   <li>{@code slow-cpu}: in 8 of the last 10 seconds, the CPU wait was at least 20 ms and five
+ *       times the peers'.
+ *   <li>{@code slow-cpu}: the node applies entries over 10 s after their commit and falls further
+ *       behind, while the peers keep up.
+ * </ul>
+ *
+ * <p>A problem with fsyncs or CPU waits ends when their median falls below half the threshold. CPU
+ * is not judged in a node's first 30 s, while the JIT compilers compete for it.
+ *
  * <p>Called by one thread.
  */
 final class SlownessDetector {
