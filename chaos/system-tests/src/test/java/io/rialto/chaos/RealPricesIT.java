@@ -91,10 +91,9 @@ class RealPricesIT {
   }
 
   private void trades() {
-    cli.ok("add", "alice", "5000");
-    assertThat(cli.ok("buy", "alice", "AAPL", "1000"))
-        .contains("3 shares of AAPL at 261.74", "price as of 2023-11-1");
-    cli.ok("commit-buy", "alice");
+    cli.ok("transfers", "deposit", "alice", "5000");
+    assertThat(cli.ok("orders", "place", "alice", "buy", "AAPL", "3")).contains("filled", "261.74");
+    assertThat(cli.ok("price", "AAPL")).contains("261.74", "2023-11-1");
     for (String symbol : List.of("ZZQX", "ZZQX", "VOD.L")) {
       LinkedCheckout.Ended typo = cli.run("quote", "alice", symbol, "--json");
       assertThat(typo.exitCode()).isOne();
@@ -119,7 +118,8 @@ class RealPricesIT {
     checkout.setVariable(VARIABLE, KEY);
     assertThat(checkout.ok("rialto", "cluster", "up", "--no-console"))
         .contains((100 - requests.size()) + " of 100 left today");
-    assertThat(cli.ok("buy", "alice", "BRK.B", "1000")).contains("BRK.B at 261.74");
+    assertThat(cli.ok("buy", "alice", "BRK.B", "1000"))
+        .contains("BRK.B at 261.74", "price as of 2023-11-1");
   }
 
   private void aRestoredCopyMeetsNoSimulator() throws Exception {

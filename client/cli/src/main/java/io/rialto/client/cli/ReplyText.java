@@ -155,8 +155,9 @@ final class ReplyText {
             ? "'" + command.getSymbol() + "'"
             : command.getSymbol();
     return switch (command.getKind()) {
-      case ADD -> "./rialto buy " + user + " ABC 200";
-      case QUOTE -> "./rialto buy " + user + " " + symbol + " 200";
+      // Unlike BUY, an order is accepted under either fill rule.
+      case ADD -> "./rialto orders place " + user + " buy ABC 1";
+      case QUOTE -> "./rialto orders place " + user + " buy " + symbol + " 1";
       case BUY -> "./rialto commit-buy " + order + "   or   ./rialto cancel-buy " + order;
       case SELL -> "./rialto commit-sell " + order + "   or   ./rialto cancel-sell " + order;
       case SET_BUY_AMOUNT -> "./rialto set-buy-trigger " + user + " " + symbol + " PRICE";

@@ -224,7 +224,7 @@ final class RulesVerb {
       warn(
           setting
               + " has no effect while authentication is disabled, because every caller is an"
-              + " administrator. To enable it: ./rialto access close USER");
+              + " administrator. To enable it: ./rialto access enable USER");
     }
   }
 

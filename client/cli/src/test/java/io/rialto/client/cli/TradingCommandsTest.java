@@ -240,6 +240,13 @@ class TradingCommandsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"add alice 1000, ABC", "quote alice IBM, IBM"})
+  void theNextStepAfterMoneyOrAPriceIsAnOrder(String words, String symbol) {
+    assertThat(run(words.split(" ")).out())
+        .contains("next: ./rialto orders place alice buy " + symbol + " 1");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"--deadline=0", "--deadline=99999999", "--number=1000000000000"})
   void anOptionOutOfRangeIsAUsageError(String option) {
     CommandLineRun run = run("add", "alice", "5", option);

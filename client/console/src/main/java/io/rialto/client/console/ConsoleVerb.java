@@ -282,7 +282,7 @@ public final class ConsoleVerb implements Callable<Integer> {
     try (AccessClient client = AccessClient.connectFailFast(cluster)) {
       if (!AccessCalls.whoIs(client).getIsClosed()) {
         throw new IOException(
-            "anybody who opens the page could do everything: ./rialto access close first, or --open");
+            "anybody who opens the page could do everything: ./rialto access enable first, or --open");
       }
     }
   }

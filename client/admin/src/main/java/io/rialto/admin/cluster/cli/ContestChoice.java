@@ -118,7 +118,7 @@ final class ContestChoice {
     }
     if (!ClusterAccess.isClosed(cluster.file())) {
       throw new ClusterException(
-          PUBLIC_URL + " needs authentication, which is disabled: see ./rialto access close");
+          PUBLIC_URL + " needs authentication, which is disabled: see ./rialto access enable");
     }
     ConsoleUrl.of(PUBLIC_URL, publicUrl).save(cluster.directory());
   }

@@ -55,13 +55,18 @@ record StartSummary(
   }
 
   private static String verbs(ClusterFile cluster) {
-    if (cluster.machine() == null && cluster.quoteSimulator() == null) {
-      return "./rialto add alice 5000, ./rialto buy alice IBM 1000";
+    if (cluster.machine() == null) {
+      return firstTrade(cluster.quoteSimulator() == null ? "IBM" : "ABC");
     }
-    return cluster.machine() == null
-        ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
-        : "./rialto "
-            + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
+    return "./rialto "
+        + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
+  }
+
+  /** The deposit covers a share at the simulator's highest price. */
+  static String firstTrade(String symbol) {
+    return "./rialto transfers deposit alice 5000, ./rialto orders place alice buy "
+        + symbol
+        + " 1";
   }
 
   /** Host:port by program. */

@@ -16,4 +16,10 @@ class ClusterUpVerbTest {
         .isEqualTo("./rialto login root --password-file first");
     assertThat(StartSummary.next(Optional.empty(), false, () -> "add")).startsWith("add, ");
   }
+
+  @Test
+  void theFirstTradeIsADepositAndAnOrder() {
+    assertThat(StartSummary.firstTrade("ABC"))
+        .isEqualTo("./rialto transfers deposit alice 5000, ./rialto orders place alice buy ABC 1");
+  }
 }
