@@ -25,13 +25,20 @@ final class Market {
       new Quantiles(
           new double[] {0, 0.5, 1}, new double[] {PRICE_CENTS_MIN, 4_000, PRICE_CENTS_MAX});
 
-  /** The trading rules give the inner five; the ends are the outer ones squared. */
+  /**
+   * The inner five, like the prices above, come from other people's public logs of the legacy
+   * server (quote-proxy/README.md); the ends are the outer ones squared.
+   */
   private static final Quantiles MOVE =
       new Quantiles(
           new double[] {0, 0.05, 0.25, 0.5, 0.75, 0.95, 1},
           new double[] {0.16, 0.4, 0.96, 1.08, 1.4, 2.3, 5.29});
 
-  /** How many whole seconds a request takes: the share of requests that take at most so many. */
+  /**
+   * How many whole seconds a request takes: the share of requests that take at most so many. From
+   * the 1,200 requests in data/quoteserver-times/times.csv of the public GitHub repository
+   * DistributedDesigns/docs.
+   */
   private static final double[] SECONDS_SHARES = {0.6575, 0.815, 0.8983, 0.9575, 1};
 
   private static final double BASE_DELAY_MILLIS = 9;

@@ -25,7 +25,15 @@ import java.util.TreeMap;
 
 /**
  * Writes a segment's two objects, uncompressed, from a replica's rows; every replica writes the
- * same bytes. docs/reference/files.md has the format. Used once.
+ * same bytes. docs/reference/files.md has their names. Used once.
+ *
+ * <ul>
+ *   <li>{@code .events.zst}: the line {@code rialto-events-1}; then the access rows and the audit
+ *       rows, each as table id (1 byte), log index (8), length (4) and row, big-endian.
+ *   <li>{@code .users.zst}: the line {@code rialto-users-1}; then each user in order: the name, and
+ *       the gaps between that user's log indexes. Both have a length prefix, and all numbers are
+ *       varints.
+ * </ul>
  */
 final class SegmentWriter {
   static final byte[] EVENTS_HEADER = "rialto-events-1\n".getBytes(StandardCharsets.US_ASCII);

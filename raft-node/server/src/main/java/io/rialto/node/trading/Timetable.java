@@ -16,6 +16,11 @@ import java.util.function.LongUnaryOperator;
  * Books scheduled fetches ahead, in evenly spaced slots that the quote proxy's budget has room for
  * (docs/concepts/next-price.md, "The timetable").
  *
+ * <p>The slots divide the schedule's share of the budget: 45 in 63 s for 60 requests a minute. Each
+ * fetch books the first free slot from its time on, and the stock that has waited longest books
+ * first. The leader announces its bookings a window ahead ({@link #load}), and the proxy lends
+ * lookups only what is left. docs/operating/price-budgets.md has an example.
+ *
  * <p>Invariant: as far ahead as a trader could know a stock's prices, its bookings are firm. None
  * is moved or dropped there, and none is added either, because a trader could prevent an extra
  * fetch by taking its slot. Beyond that, stocks take turns.

@@ -20,6 +20,27 @@ import java.util.TreeSet;
  * "Expiry", "Triggers"). However much is due, an entry ends a bounded part of it, and the next ones
  * go on; but what is due of a user ends before that user's next command, and no read shows it
  * undone.
+ *
+ * <p>An entry works in this order:
+ *
+ * <ol>
+ *   <li>It expires pending orders, by expiry time and then by log position.
+ *   <li>It continues the unfinished rounds of earlier entries, oldest first.
+ *   <li>It expires open orders, and then continues running actions and closings.
+ *   <li>It starts a round for each of its accepted quotes. If the symbol has an unfinished round,
+ *       it completes that round first, and those turns do not count toward the bound.
+ *   <li>It executes its commands and other operations.
+ * </ol>
+ *
+ * <p>Before each command of an existing user, even a duplicate or refused one, it settles what is
+ * due for that user, without counting it toward the bound:
+ *
+ * <ol>
+ *   <li>It expires the user's pending orders, in order.
+ *   <li>In each unfinished round, oldest first, it fires the user's triggers and open orders that
+ *       have not had their turn, in firing order. A trigger that cannot fire here keeps its turn.
+ *   <li>It expires the user's open orders.
+ * </ol>
  */
 final class Settlement {
   private final Rows rows;
