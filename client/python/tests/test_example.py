@@ -24,7 +24,7 @@ def test_the_example_of_the_documentation_runs_as_it_stands_there(cluster: Clust
         stdout=subprocess.PIPE,
         text=True,
     )
-    printed = re.fullmatch(r"(\d+) shares held for 60 s, at (\d+) cents each\n(\d+) cents left\n", run.stdout)
+    printed = re.fullmatch(r"the order is filled at (\d+) cents\n(\d+) cents left\n", run.stdout)
     assert printed, run.stdout
-    shares, price, left = map(int, printed.groups())
-    assert shares * price + left == 1_000_00
+    price, left = map(int, printed.groups())
+    assert price + left == 10_000_00

@@ -70,10 +70,11 @@ def test_rules_are_changed_within_their_limits(client: Client) -> None:
 
 
 @pytest.mark.cluster
-def test_the_manuals_example_runs(client: Client, capsys: pytest.CaptureFixture[str]) -> None:
+@pytest.mark.parametrize(("index", "printed"), [(1, "order_filled"), (2, "shares held for 60 s")])
+def test_the_manuals_example_runs(client: Client, capsys: pytest.CaptureFixture[str], index: int, printed: str) -> None:
     page = (CHECKOUT / "docs/coding/python.md").read_text(encoding="utf-8")
-    exec(re.findall(r"^```python\n(.*?)^```$", page, re.DOTALL | re.MULTILINE)[1], {"client": client})
-    assert "order_filled" in capsys.readouterr().out
+    exec(re.findall(r"^```python\n(.*?)^```$", page, re.DOTALL | re.MULTILINE)[index], {"client": client})
+    assert printed in capsys.readouterr().out
 
 
 def test_a_resent_transfer_has_no_request_id_and_a_corrected_clock(start_node: StartNode, connect: Connect) -> None:

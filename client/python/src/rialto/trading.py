@@ -202,6 +202,7 @@ class Trading:
         """Sets final prices and changes who is ranked, all or nothing; for administrators, in storage format 9.
 
         `user` is as for `set_rules`. Users need a stored ranking, or the call is rejected with NOT_FINAL_YET.
+        For example: `correct_ranking(user, prices_cents={"FB": 190_00}, leave_out=["bob2"])`.
         """
         if isinstance(leave_out, str) or isinstance(put_back, str):
             raise TypeError("leave_out and put_back are lists of names, not one name")

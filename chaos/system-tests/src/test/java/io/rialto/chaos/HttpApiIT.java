@@ -75,7 +75,8 @@ class HttpApiIT {
   @Order(1)
   void theManualsExampleBuysOneShareAlsoWhenAnotherGatewayGetsItAgain() throws Exception {
     String page = Files.readString(BuiltPrograms.root().resolve("docs/coding/http-api.md"));
-    Path script = checkout.write("example.sh", page.split("```(bash)?", -1)[3]);
+    String section = page.substring(page.indexOf("## Buy with a confirmation"));
+    Path script = checkout.write("example.sh", section.split("```(bash)?", -1)[1]);
     checkout.setVariable("API", first.address().replaceFirst("/$", ""));
     assertThat(checkout.ok("/bin/sh", "-e", script.toString()))
         .doesNotContain("rejected", "\"duplicate\":true");

@@ -67,7 +67,7 @@ class ModulePathIT {
                 "example/example.Example"));
     command.addAll(CLUSTER.endpoints());
 
-    assertThat(run(command.toArray())).contains("shares held for 60 s", "100000");
+    assertThat(run(command.toArray())).contains("the order is filled", " cents left");
   }
 
   private static String run(Object... words) throws IOException, InterruptedException {

@@ -211,8 +211,8 @@ public final class TradingClient {
   }
 
   /**
-   * An account's value and profit. A figure is unknown, not 0, unless its {@code has} method is
-   * true.
+   * An account's value and profit. A figure can be unknown, and its getter then returns 0. Check
+   * {@code hasValueCents()} and the other {@code has} methods first.
    */
   public CompletableFuture<CallResult<Portfolio>> portfolio(String user) {
     return query(
@@ -221,7 +221,10 @@ public final class TradingClient {
         portfolio -> portfolio);
   }
 
-  /** One page of the ranking. After the reason {@code RANKING_EXPIRED}, begin again. */
+  /**
+   * One page of the ranking. After the reason {@code RANKING_EXPIRED}, begin again. Unlike other
+   * reads, rankings do not rotate among read replicas.
+   */
   public CompletableFuture<CallResult<RankingPage>> ranking(GetRankingRequest request) {
     return query(request, RankingPage.parser(), page -> page);
   }
@@ -287,9 +290,9 @@ public final class TradingClient {
   }
 
   /**
-   * Sets final prices and changes who is ranked, all or nothing; for administrators. {@code user}
-   * is as for {@link #setRules}. Without storage format 9 it ends at once as a retry, and a node of
-   * 0.3.0 rejects it.
+   * Sets final prices or accepts a set of them, and changes who is ranked, all or nothing; for
+   * administrators. {@code user} is as for {@link #setRules}. Without storage format 9 it ends at
+   * once as a retry, and a node of 0.3.0 rejects it.
    */
   public CompletableFuture<CallResult<Closing>> correctRanking(
       String user, CorrectRankingRequest request) {
