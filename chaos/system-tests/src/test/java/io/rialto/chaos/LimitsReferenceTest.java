@@ -65,6 +65,9 @@ class LimitsReferenceTest {
   /** The Python client's test_limits.py checks this section. */
   private static final String PYTHON = "Python client";
 
+  /** {@code PolicyTableTest} and {@code RoutePolicyTest} check these sections. */
+  private static final List<String> POLICIES = List.of("Policy table", "Route policy");
+
   @Test
   void everyLimitInTheReferenceExistsWithThatValue() throws Exception {
     Map<String, Map<String, String>> sections = documented();
@@ -88,7 +91,7 @@ class LimitsReferenceTest {
     for (String line : Files.readAllLines(ROOT.resolve("docs/reference/limits.md"))) {
       if (line.startsWith("## ")) {
         section = line.substring("## ".length());
-      } else if (line.startsWith("| `")) {
+      } else if (line.startsWith("| `") && !POLICIES.contains(section)) {
         Matcher row = ROW.matcher(line);
         assertThat(row.matches()).as(line).isTrue();
         Map<String, String> rows = sections.computeIfAbsent(section, name -> new TreeMap<>());

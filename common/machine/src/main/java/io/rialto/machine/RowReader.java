@@ -27,7 +27,7 @@ public interface RowReader {
    * Like {@link #scan}, but begins at the first key that is not below {@code from}. Only a {@link
    * ServiceV2} may use it.
    *
-   * @param from a whole key, with the prefix
+   * @param from a whole key, with the prefix; to go on after a key, pass {@code key + "\0"}
    */
   default <T> void scanFrom(
       String prefix, String from, Parser<T> parser, BiPredicate<String, T> visitor) {

@@ -137,7 +137,7 @@ class RoutePolicyTest {
   @Test
   void theManualShowsTheTable() throws IOException {
     List<String> documented =
-        Files.readAllLines(Path.of("../../docs/concepts/threats.md")).stream()
+        Files.readAllLines(Path.of("../../docs/reference/limits.md")).stream()
             .dropWhile(line -> !line.equals("## Route policy"))
             .dropWhile(line -> !line.startsWith("| `"))
             .takeWhile(line -> line.startsWith("|"))

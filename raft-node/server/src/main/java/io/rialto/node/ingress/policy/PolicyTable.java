@@ -34,7 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The policy of every gRPC method of a node; docs/concepts/threats.md shows it.
+ * The policy of every gRPC method of a node; docs/reference/limits.md shows it.
  *
  * <p>A caller's share of the reads adds up to less than {@link Limits#READS_WAITING_MAX}, and that
  * of dumps to less than {@link Limits#SCANS_MAX}.

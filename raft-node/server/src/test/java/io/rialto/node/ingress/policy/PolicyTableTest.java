@@ -59,9 +59,9 @@ class PolicyTableTest {
   }
 
   @Test
-  void theThreatModelShowsTheTable() throws IOException {
+  void theReferenceShowsTheTable() throws IOException {
     List<String> shown =
-        Files.readAllLines(Path.of("../../docs/concepts/threats.md")).stream()
+        Files.readAllLines(Path.of("../../docs/reference/limits.md")).stream()
             .filter(line -> line.matches("\\| `\\w+/\\w+` .*"))
             .toList();
 
