@@ -16,7 +16,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.raft.RaftNode;
-import io.rialto.node.raft.ratis.VoteFloor;
+import io.rialto.node.raft.ratis.floor.VoteFloor;
 import io.rialto.node.repair.Restart;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.repair.Scrubber;

@@ -324,7 +324,7 @@ class ArrowsTest {
   @Test
   void onlyOnePackageTouchesRatisInternals() {
     noClasses()
-        .that(not(resideInAPackage("io.rialto.node.raft.ratis")))
+        .that(not(resideInAPackage("io.rialto.node.raft.ratis..")))
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(

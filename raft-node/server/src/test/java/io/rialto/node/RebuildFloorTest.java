@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredReplica;
-import io.rialto.node.raft.ratis.VoteFloor;
+import io.rialto.node.raft.ratis.floor.VoteFloor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * would count such an acknowledgement towards a quorum. Both ends of a connection check, because
  * the other may run an earlier version. Thread-safe.
  */
-final class AddresseeCheck implements ServerInterceptor, ClientInterceptor {
+public final class AddresseeCheck implements ServerInterceptor, ClientInterceptor {
   private static final Logger LOG = LoggerFactory.getLogger(AddresseeCheck.class);
 
   private final RaftPeerId addressee;
@@ -77,7 +77,7 @@ final class AddresseeCheck implements ServerInterceptor, ClientInterceptor {
   }
 
   /** Every message between Ratis servers has its header in field 1. */
-  static Object header(Object raftMessage) {
+  public static Object header(Object raftMessage) {
     Message message = (Message) raftMessage;
     return message.getField(message.getDescriptorForType().findFieldByNumber(1));
   }

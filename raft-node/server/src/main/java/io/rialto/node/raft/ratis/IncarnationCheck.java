@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.OwnCluster;
+import io.rialto.node.raft.ratis.floor.FloorGossip;
 import io.rialto.ratis.PatchContext;
 import java.util.List;
 import java.util.Optional;

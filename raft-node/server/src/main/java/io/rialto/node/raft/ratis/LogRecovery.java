@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.ratis.StoredVote;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

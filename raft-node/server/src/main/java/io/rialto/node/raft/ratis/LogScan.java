@@ -2,6 +2,8 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.ratis.floor.LogEnd;
+import io.rialto.node.raft.ratis.floor.VoteFloor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import io.rialto.metrics.ConnectionLimit;
 import io.rialto.metrics.ProcessResources;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ratis.floor.FloorGossip;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;

@@ -9,7 +9,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** Looks at each Raft request before Ratis does. */
-interface RequestFilter {
+public interface RequestFilter {
   /** Empty if Ratis may have the request. */
   Optional<Status> refusal(Message request);
 

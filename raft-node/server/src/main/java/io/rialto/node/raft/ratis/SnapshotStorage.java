@@ -79,10 +79,10 @@ public final class SnapshotStorage implements StateMachineStorage {
   }
 
   private static boolean isRecordOfTheLog(Path path) {
-    return path.endsWith(LogEnd.FILE)
+    return path.endsWith(DataFile.LOG_END.fileName())
         || path.endsWith(DataFile.INCARNATION.fileName())
-        || path.endsWith(KnownFloors.FILE)
-        || (path.getFileName().toString().startsWith(ChangeRecords.PREFIX)
+        || path.endsWith(DataFile.FLOORS.fileName())
+        || (path.getFileName().toString().startsWith(DataFile.CHANGE.fileName())
             && !DurableFiles.isTemporary(path));
   }
 

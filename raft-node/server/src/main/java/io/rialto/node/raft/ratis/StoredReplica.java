@@ -6,6 +6,8 @@ import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.raft.ratis.floor.FloorMark;
+import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.node.store.Directories;
 import io.rialto.ratis.StoredConfiguration;
 import java.io.IOException;

@@ -1,56 +1,35 @@
 package io.rialto.node.raft.ratis;
 
+import static io.rialto.node.raft.ratis.StampedRequests.PAIR;
+import static io.rialto.node.raft.ratis.StampedRequests.node;
+import static io.rialto.node.raft.ratis.StampedRequests.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
-import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
-import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sender with incarnation 0 adds nothing to its requests, just as 0.3.0. */
 @Tag("P1")
 class IncarnationCheckTest {
-  private static final List<Member> PAIR = Member.parseAll("n1=h:1/h:2,n2=h:3/h:4");
   private static final Message VOTE = RequestVoteRequestProto.getDefaultInstance();
   private static final Message APPEND = AppendEntriesRequestProto.getDefaultInstance();
-
-  private static IncarnationCheck node(long incarnation) throws IOException {
-    Membership membership = new Membership("rialto", "n1", PAIR);
-    membership.cluster().applied(1, incarnation);
-    return new IncarnationCheck(membership);
-  }
 
   private static IncarnationCheck founder(List<Member> members) {
     Membership membership = new Membership("rialto", "n1", members);
     membership.cluster().beginFounding();
     return new IncarnationCheck(membership);
-  }
-
-  private static Message sent(Message kind, String sender, long incarnation) throws IOException {
-    RaftRpcRequestProto header =
-        RaftRpcRequestProto.newBuilder()
-            .setRequestorId(ByteString.copyFromUtf8(sender))
-            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(StoredReplica.groupId("rialto")))
-            .build();
-    Message request =
-        kind.toBuilder().setField(kind.getDescriptorForType().findFieldByNumber(1), header).build();
-    return kind.getParserForType().parseFrom(node(incarnation).stamp(request).toByteArray());
   }
 
   @ParameterizedTest
@@ -94,22 +73,5 @@ class IncarnationCheckTest {
   @Test
   void theOnlyFounderFollowsNobody() throws IOException {
     assertThat(founder(PAIR.subList(0, 1)).refusal(sent(APPEND, "n2", 7))).isPresent();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"7, n4, 0, false", "0, n4, 7, false", "7, n4, 7, true", "7, n2, 0, true"})
-  void anOutsidersFloorsAreStoredOnlyIfItIsShownToBeOfThisCluster(
-      long own, String sender, long other, boolean isStored, @TempDir Path directory)
-      throws IOException {
-    KnownFloors floors = new KnownFloors(directory.resolve("sender"));
-    floors.add(List.of(NodeFloor.newBuilder().setNodeId("n3").setTerm(7).setLogIndex(9).build()));
-    Path group = StoredReplica.group(directory, "rialto");
-    FloorGossip gossip =
-        new FloorGossip(group, PAIR.get(0), null, null, node(own)::mayBeLeftOver, null);
-
-    assertThat(gossip.refusal(FloorGossip.with(floors.encoded(), sent(VOTE, sender, other))))
-        .isEmpty();
-
-    assertThat(new KnownFloors(group).encoded().equals(floors.encoded())).isEqualTo(isStored);
   }
 }

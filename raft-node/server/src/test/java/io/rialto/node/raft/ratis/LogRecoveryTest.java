@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
@@ -116,22 +115,5 @@ class LogRecoveryTest {
 
     assertThat(recovery.loss(NO_SNAPSHOT)).contains("the log has lost fsynced entries: 10 to 12");
     assertThat(recovery.loss(TermIndex.valueOf(1, 12))).isEmpty();
-  }
-
-  @Test
-  void theRecordOfTheEndIsReadBackExactlyOrNotAtAll() throws IOException {
-    Path file = group.resolve("tmp").resolve(LogEnd.FILE);
-    for (int seed = 0; seed < 100; seed++) {
-      Random random = new Random(seed);
-      long index = random.nextLong(-1, 1L << random.nextInt(62));
-      try (LogEnd end = new LogEnd(group, random::nextBoolean)) {
-        end.open(index);
-        assertThat(end.read()).as("seed %d", seed).hasValue(index);
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[random.nextInt(bytes.length)] ^= (byte) random.nextInt(1, 256);
-        Files.write(file, random.nextBoolean() ? bytes : Arrays.copyOf(bytes, random.nextInt(20)));
-        assertThat(end.read()).as("seed %d", seed).hasValue(LogEnd.UNKNOWN);
-      }
-    }
   }
 }

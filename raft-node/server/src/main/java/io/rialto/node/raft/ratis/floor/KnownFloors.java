@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.rialto.node.ops.DataFile;
@@ -26,8 +26,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Thread-safe.
  */
 final class KnownFloors {
-  static final String FILE = DataFile.FLOORS.fileName();
-
   private static final Comparator<NodeFloor> NEWEST_FIRST =
       Comparator.comparing(KnownFloors::entry).reversed().thenComparing(KnownFloors::owner);
 

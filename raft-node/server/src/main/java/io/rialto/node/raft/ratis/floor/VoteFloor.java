@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
@@ -59,7 +59,7 @@ public final class VoteFloor implements AutoCloseable {
   private volatile long damagedInTerm;
   private volatile String reason;
 
-  VoteFloor(Path dataDirectory, ChangeRecords changes, FailStop failStop) {
+  public VoteFloor(Path dataDirectory, ChangeRecords changes, FailStop failStop) {
     this.directory = dataDirectory;
     this.changes = changes;
     this.failStop = failStop;
@@ -88,7 +88,7 @@ public final class VoteFloor implements AutoCloseable {
    *
    * @return the term in which the node must start
    */
-  long open(Optional<String> loss, long storedTerm) throws IOException {
+  public long open(Optional<String> loss, long storedTerm) throws IOException {
     if (loss.isPresent()) {
       recordLoss(loss.get());
     }
@@ -112,14 +112,14 @@ public final class VoteFloor implements AutoCloseable {
     return term;
   }
 
-  void start(RaftServer.Division server) {
+  public void start(RaftServer.Division server) {
     if (floor().isPresent()) {
       thread.scheduleWithFixedDelay(
           () -> look(server), 0, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  Optional<TermIndex> floor() {
+  public Optional<TermIndex> floor() {
     return Stream.of(emptyFloor, tailFloor).filter(Objects::nonNull).max(TermIndex::compareTo);
   }
 

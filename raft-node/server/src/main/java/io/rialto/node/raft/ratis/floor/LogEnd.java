@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.DataFile;
@@ -23,11 +23,9 @@ import java.util.zip.CRC32C;
  * <p>The file is in Ratis' {@code tmp} directory, which earlier builds empty at startup. After a
  * rollback it is therefore absent, rather than wrong.
  */
-final class LogEnd implements Closeable {
-  static final String FILE = DataFile.LOG_END.fileName();
-
+public final class LogEnd implements Closeable {
   /** Read from a damaged record: the log may have ended anywhere. */
-  static final long UNKNOWN = Long.MAX_VALUE;
+  public static final long UNKNOWN = Long.MAX_VALUE;
 
   private static final int BYTES = Long.BYTES + 1 + Integer.BYTES;
   private static final long SYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,13 +37,13 @@ final class LogEnd implements Closeable {
   private volatile long index;
 
   /** The record also says whether a configuration is stored, so that its loss is noticed too. */
-  LogEnd(Path group, BooleanSupplier hasConfiguration) {
+  public LogEnd(Path group, BooleanSupplier hasConfiguration) {
     this.hasConfiguration = hasConfiguration;
     file = DataFile.LOG_END.inGroup(group);
   }
 
   /** What the previous run recorded; empty if it kept no record. */
-  OptionalLong read() throws IOException {
+  public OptionalLong read() throws IOException {
     if (!Files.exists(file)) {
       return OptionalLong.empty();
     }
@@ -56,11 +54,11 @@ final class LogEnd implements Closeable {
     return OptionalLong.of(isIntact ? stored.getLong(0) : UNKNOWN);
   }
 
-  boolean hadConfiguration() throws IOException {
+  public boolean hadConfiguration() throws IOException {
     return read().orElse(UNKNOWN) != UNKNOWN && Files.readAllBytes(file)[Long.BYTES] == 1;
   }
 
-  synchronized void open(long lastIndex) throws IOException {
+  public synchronized void open(long lastIndex) throws IOException {
     DurableFiles.createDirectories(file.getParent());
     DurableFiles.write(file, out -> out.write(encode(lastIndex).array()));
     channel = FileChannel.open(file, StandardOpenOption.WRITE);
@@ -69,7 +67,7 @@ final class LogEnd implements Closeable {
   }
 
   /** Every write replaces the whole record, so only a deleted file needs repair. */
-  synchronized void keep() throws IOException {
+  public synchronized void keep() throws IOException {
     if (Files.notExists(file) && channel.isOpen()) {
       FileChannel unlinked = channel;
       open(index);
@@ -77,12 +75,12 @@ final class LogEnd implements Closeable {
     }
   }
 
-  long index() {
+  public long index() {
     return index;
   }
 
   /** In place: the record lies within one sector, so a power cut cannot tear it. */
-  synchronized void write(long lastIndex) throws IOException {
+  public synchronized void write(long lastIndex) throws IOException {
     ByteBuffer record = encode(lastIndex);
     while (record.hasRemaining()) {
       channel.write(record, record.position());
@@ -94,7 +92,7 @@ final class LogEnd implements Closeable {
     index = lastIndex;
   }
 
-  synchronized void syncNextWrite() {
+  public synchronized void syncNextWrite() {
     syncDueNanos = System.nanoTime();
   }
 

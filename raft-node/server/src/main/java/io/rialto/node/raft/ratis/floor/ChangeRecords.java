@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.DataFile;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * what it has lost. Like {@link LogEnd}, the files are in Ratis' {@code tmp} directory.
  * Thread-safe.
  */
-final class ChangeRecords {
-  static final String PREFIX = DataFile.CHANGE.fileName();
+public final class ChangeRecords {
+  private static final String PREFIX = DataFile.CHANGE.fileName();
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeRecords.class);
 
@@ -35,12 +35,12 @@ final class ChangeRecords {
   private final StoredConfiguration applied;
   private final Map<Path, LogEntryProto> records = new ConcurrentHashMap<>();
 
-  ChangeRecords(Path group, StoredConfiguration applied) {
+  public ChangeRecords(Path group, StoredConfiguration applied) {
     this.directory = DataFile.TMP.inGroup(group);
     this.applied = applied;
   }
 
-  void open() throws IOException {
+  public void open() throws IOException {
     for (Path file : Directories.inside(directory)) {
       if (file.getFileName().toString().startsWith(PREFIX)) {
         try {
@@ -55,7 +55,7 @@ final class ChangeRecords {
   }
 
   /** Comes before the entry is written to the log. */
-  void add(LogEntryProto joint) throws IOException {
+  public void add(LogEntryProto joint) throws IOException {
     dropApplied();
     Path file = directory.resolve(PREFIX + joint.getTerm() + "_" + joint.getIndex());
     DurableFiles.write(

@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;

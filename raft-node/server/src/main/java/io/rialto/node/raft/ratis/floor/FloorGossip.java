@@ -1,9 +1,11 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.ratis.AddresseeCheck;
+import io.rialto.node.raft.ratis.RequestFilter;
 import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.ratis.KnownFile;
 import java.io.IOException;
@@ -59,7 +61,7 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
 
   /**
    * @param group Ratis' directory within the data directory
-   * @param mayBeLeftOver see {@link IncarnationCheck#mayBeLeftOver}
+   * @param mayBeLeftOver see {@code IncarnationCheck.mayBeLeftOver}
    */
   public FloorGossip(
       Path group,

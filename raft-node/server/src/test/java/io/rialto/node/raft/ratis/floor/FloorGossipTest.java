@@ -1,9 +1,12 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
+import static io.rialto.node.raft.ratis.StampedRequests.node;
+import static io.rialto.node.raft.ratis.StampedRequests.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Member;
+import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.proto.cluster.NodeFloor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,5 +57,21 @@ class FloorGossipTest {
     assertThat(gossip.refusal(FloorGossip.with(sent.encoded(), vote.build()))).isEmpty();
 
     assertThat(new KnownFloors(group).encoded().equals(sent.encoded())).isEqualTo(isStored);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, n4, 0, false", "0, n4, 7, false", "7, n4, 7, true", "7, n2, 0, true"})
+  void anOutsidersFloorsAreStoredOnlyIfItIsShownToBeOfThisCluster(
+      long own, String sender, long other, boolean isStored) throws IOException {
+    KnownFloors floors = new KnownFloors(directory.resolve("sender"));
+    floors.add(List.of(NodeFloor.newBuilder().setNodeId("n3").setTerm(7).setLogIndex(9).build()));
+    Path group = StoredReplica.group(directory, "rialto");
+    Member self = Member.parseAll("n1=h:1/h:2").get(0);
+    FloorGossip gossip = new FloorGossip(group, self, null, null, node(own)::mayBeLeftOver, null);
+    Message vote = sent(RequestVoteRequestProto.getDefaultInstance(), sender, other);
+
+    assertThat(gossip.refusal(FloorGossip.with(floors.encoded(), vote))).isEmpty();
+
+    assertThat(new KnownFloors(group).encoded().equals(floors.encoded())).isEqualTo(isStored);
   }
 }

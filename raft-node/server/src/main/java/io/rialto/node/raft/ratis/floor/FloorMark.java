@@ -1,4 +1,4 @@
-package io.rialto.node.raft.ratis;
+package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DataFile;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param lostTail when and how the loss was noticed
  */
-record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
+public record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
   private static final String BEGINNING = "the node started empty in term ";
   private static final String CHECKSUM = "; CRC32C ";
   private static final Pattern NUMBERS =
@@ -31,7 +31,7 @@ record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
    * @throws IOException if the floor is damaged. It cannot count as a lost tail, whose floor drops
    *     once the voters in a partial log have answered
    */
-  static FloorMark read(Path dataDirectory) throws IOException {
+  public static FloorMark read(Path dataDirectory) throws IOException {
     String text = DirectoryMark.logIncomplete(dataDirectory).reason();
     Optional<String> lostTail = Optional.empty();
     Optional<Floor> floor = Optional.empty();
