@@ -2,7 +2,6 @@ package io.rialto.node;
 
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.peers.Successors;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftNode;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /** Spares clients an election when the leader is stopped on purpose. */
 final class LeadershipTransfer {
+  /** How long a leader that is being stopped waits for a follower to take leadership over. */
+  private static final int STOP_TRANSFER_MILLIS_MAX = 2_500;
+
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
   private static final long LOOK_MILLIS = 100;
 
@@ -49,7 +51,7 @@ final class LeadershipTransfer {
     Future<Void> transfer =
         node.leader()
             .transferLeadership(successor)
-            .orTimeout(Limits.STOP_TRANSFER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            .orTimeout(STOP_TRANSFER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     while (true) {
       try {
         transfer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);

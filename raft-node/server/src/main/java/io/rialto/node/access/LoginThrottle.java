@@ -1,6 +1,5 @@
 package io.rialto.node.access;
 
-import io.rialto.node.ops.Limits;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +13,18 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 public final class LoginThrottle {
+
+  /** The longest delay of the answer to a wrong password: well within one attempt of a client. */
+  static final int WRONG_ANSWER_MILLIS_MAX = 1_000;
+
+  /** The longest that an address waits for its next try at an account, after a wrong password. */
+  private static final int WRONG_TRY_MILLIS_MAX = 10_000;
+
+  /** For so long wrong tries count. */
+  private static final int WRONG_TRIES_REMEMBERED_MILLIS = 15 * 60_000;
+
+  /** Accounts and addresses whose wrong tries are counted. */
+  private static final int WRONG_TRIES_KNOWN_MAX = 10_000;
 
   /** People mistype. */
   private static final int FREE_BY_ACCOUNT = 3;
@@ -29,7 +40,7 @@ public final class LoginThrottle {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Tries> eldest) {
-          return size() > Limits.WRONG_TRIES_KNOWN_MAX;
+          return size() > WRONG_TRIES_KNOWN_MAX;
         }
       };
 
@@ -50,7 +61,7 @@ public final class LoginThrottle {
     long byAddress = delayMillis(count("address " + address, now) - FREE_BY_ADDRESS);
     tries.put(
         pair(account, address), new Tries(0, now, now + TimeUnit.MILLISECONDS.toNanos(byAccount)));
-    return Math.min(Limits.WRONG_ANSWER_MILLIS_MAX, Math.max(byAccount, byAddress));
+    return Math.min(WRONG_ANSWER_MILLIS_MAX, Math.max(byAccount, byAddress));
   }
 
   private static String pair(String account, String address) {
@@ -65,7 +76,7 @@ public final class LoginThrottle {
   private int count(String who, long now) {
     Tries before = tries.remove(who);
     boolean isRecent =
-        before != null && millis(now - before.latestNanos()) < Limits.WRONG_TRIES_REMEMBERED_MILLIS;
+        before != null && millis(now - before.latestNanos()) < WRONG_TRIES_REMEMBERED_MILLIS;
     int count = isRecent ? before.count() + 1 : 1;
     tries.put(who, new Tries(count, now, now));
     return count;
@@ -74,7 +85,7 @@ public final class LoginThrottle {
   private static long delayMillis(int beyondFree) {
     return beyondFree <= 0
         ? 0
-        : Math.min(Limits.WRONG_TRY_MILLIS_MAX, 100L << Math.min(beyondFree - 1, 10));
+        : Math.min(WRONG_TRY_MILLIS_MAX, 100L << Math.min(beyondFree - 1, 10));
   }
 
   /** The account's owner is there. */

@@ -1,6 +1,5 @@
 package io.rialto.node.access;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +25,9 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  */
 public final class PasswordThread implements Hashing, AutoCloseable {
 
+  /** Passwords that wait to be hashed or compared: one takes tens of milliseconds. */
+  static final int PASSWORDS_WAITING_MAX = 16;
+
   static final int KILOBYTES = 19 * 1024;
   static final int ROUNDS = 2;
   private static final int HASH_BYTES = 32;
@@ -41,7 +43,7 @@ public final class PasswordThread implements Hashing, AutoCloseable {
           1,
           0,
           TimeUnit.SECONDS,
-          new LinkedBlockingDeque<>(Limits.PASSWORDS_WAITING_MAX) {
+          new LinkedBlockingDeque<>(PASSWORDS_WAITING_MAX) {
             @Override
             public boolean offer(Runnable task) {
               return offerFirst(task);

@@ -36,6 +36,22 @@ import org.slf4j.LoggerFactory;
  * <p>{@link #look} is for one thread, and blocks. The other methods are for any thread.
  */
 final class ArchiveScrubber {
+  /**
+   * The pause between two checks of archived segments is a second per segment, but at least this.
+   */
+  static final int ARCHIVE_CHECK_MILLIS_MIN = 30_000;
+
+  /** And at most this. */
+  private static final int ARCHIVE_CHECK_MILLIS_MAX = 86_400_000;
+
+  /**
+   * How often the leader reads one archived segment in full, to find damage that keeps the size.
+   */
+  static final int ARCHIVE_SAMPLE_MILLIS = 600_000;
+
+  /** Segments that are checked before the policy is read again. */
+  static final int ARCHIVE_CHECK_SEGMENTS = 16;
+
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveScrubber.class);
   private static final long MILLIS_PER_SEGMENT = 1_000;
 
@@ -85,7 +101,7 @@ final class ArchiveScrubber {
     recheck = stores.newPause();
     sweep = stores.newPause();
     sample = stores.newPause();
-    sample.begin(Limits.ARCHIVE_SAMPLE_MILLIS);
+    sample.begin(ARCHIVE_SAMPLE_MILLIS);
   }
 
   /** Has the segment that ends at this log index read soon. */
@@ -177,7 +193,7 @@ final class ArchiveScrubber {
     if (state.watermark() > 0 && !state.holdings().declaredLost().contains(state.watermark())) {
       check(state, segmentsFrom(state.watermark(), 1), false);
     }
-    probe.begin(Limits.ARCHIVE_CHECK_MILLIS_MIN);
+    probe.begin(ARCHIVE_CHECK_MILLIS_MIN);
   }
 
   private void chooseSuspects(ArchiveState state) {
@@ -203,14 +219,14 @@ final class ArchiveScrubber {
         suspect(
             ends.get(
                 Math.floorMod(
-                    view.applied().logTimeMillis() / Limits.ARCHIVE_SAMPLE_MILLIS, ends.size())));
+                    view.applied().logTimeMillis() / ARCHIVE_SAMPLE_MILLIS, ends.size())));
       }
-      sample.begin(Limits.ARCHIVE_SAMPLE_MILLIS);
+      sample.begin(ARCHIVE_SAMPLE_MILLIS);
     }
   }
 
   private void checkSuspects(ArchiveState state) throws IOException {
-    List<Long> ends = suspects.stream().limit(Limits.ARCHIVE_CHECK_SEGMENTS).toList();
+    List<Long> ends = suspects.stream().limit(ARCHIVE_CHECK_SEGMENTS).toList();
     check(state, ends.stream().flatMap(end -> segmentsFrom(end, 1).stream()).toList(), true);
     ends.forEach(suspects::remove);
   }
@@ -222,15 +238,14 @@ final class ArchiveScrubber {
     if (moves) {
       claim.require(state);
     }
-    List<Segment> batch =
-        segmentsFrom((reads ? readUpTo : sweptUpTo) + 1, Limits.ARCHIVE_CHECK_SEGMENTS);
+    List<Segment> batch = segmentsFrom((reads ? readUpTo : sweptUpTo) + 1, ARCHIVE_CHECK_SEGMENTS);
     // An earlier store that is about to be retired may have what was declared lost.
     LogRanges skipped = moves ? LogRanges.NONE : state.holdings().declaredLost();
     check(
         state,
         batch.stream().filter(segment -> !skipped.contains(segment.range().last())).toList(),
         reads);
-    boolean isLast = batch.size() < Limits.ARCHIVE_CHECK_SEGMENTS;
+    boolean isLast = batch.size() < ARCHIVE_CHECK_SEGMENTS;
     long reached = batch.isEmpty() ? readUpTo : batch.get(batch.size() - 1).range().last();
     sweptUpTo = reads || isLast ? 0 : reached;
     if (reads) {
@@ -323,7 +338,7 @@ final class ArchiveScrubber {
 
   private static long pauseMillis(long segments) {
     return Math.min(
-        Limits.ARCHIVE_CHECK_MILLIS_MAX,
-        Math.max(Limits.ARCHIVE_CHECK_MILLIS_MIN, segments * MILLIS_PER_SEGMENT));
+        ARCHIVE_CHECK_MILLIS_MAX,
+        Math.max(ARCHIVE_CHECK_MILLIS_MIN, segments * MILLIS_PER_SEGMENT));
   }
 }

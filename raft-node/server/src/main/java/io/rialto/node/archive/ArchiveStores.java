@@ -7,7 +7,6 @@ import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
-import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -30,6 +29,9 @@ import java.util.stream.IntStream;
  * Whatever proves something names one store. Thread-safe.
  */
 public final class ArchiveStores implements AutoCloseable {
+  /** A call to the archive's store that has been in flight for so long raises the alarm. */
+  static final int ARCHIVE_CALL_MILLIS = 60_000;
+
   private final Function<ArchiveState.Store, ObjectStore> opener;
   private final Map<ArchiveState.Store, ObjectStore> open = new ConcurrentHashMap<>();
   private final Ticker ticker;
@@ -92,8 +94,7 @@ public final class ArchiveStores implements AutoCloseable {
 
   /** Whether a call has been in flight for too long. It never blocks. */
   boolean isStuck() {
-    return callsInFlight.stream()
-        .anyMatch(call -> call.elapsed().toMillis() > Limits.ARCHIVE_CALL_MILLIS);
+    return callsInFlight.stream().anyMatch(call -> call.elapsed().toMillis() > ARCHIVE_CALL_MILLIS);
   }
 
   /** Copies the object into a file and checks its SHA-256; throws {@link ArchiveException}. */

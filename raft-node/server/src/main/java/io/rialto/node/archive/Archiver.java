@@ -17,6 +17,12 @@ import java.io.IOException;
  * matches it against its own rows and confirms it. {@link #look} is for one thread, and blocks.
  */
 final class Archiver {
+  /** The longest pause between two searches for events that are old enough. */
+  private static final int ARCHIVE_PLAN_MILLIS_MAX = 60_000;
+
+  /** A segment that has awaited confirmation for so long raises the alarm, and is checked again. */
+  static final int ARCHIVE_PENDING_MILLIS = 60_000;
+
   private static final long SECOND_MILLIS = 1_000;
   private static final long RESEND_MILLIS = 2_000;
 
@@ -67,8 +73,7 @@ final class Archiver {
   void look(ArchiveState state) {
     long nowMillis = machine.standing().applied().logTimeMillis();
     isStalled =
-        state.pending() != null
-            && nowMillis - state.proposedMillis() > Limits.ARCHIVE_PENDING_MILLIS;
+        state.pending() != null && nowMillis - state.proposedMillis() > ARCHIVE_PENDING_MILLIS;
     if (peers.voters().contains(peers.nodeId())) {
       backoff.attempt(state, () -> work(state, nowMillis));
     }
@@ -84,7 +89,7 @@ final class Archiver {
       // The others may wait for an object that was lost or damaged after its upload.
       checked = null;
       upload(state, pending.content().firstIndex(), pending.content().lastIndex());
-      recheck.begin(Limits.ARCHIVE_PENDING_MILLIS);
+      recheck.begin(ARCHIVE_PENDING_MILLIS);
     } else if (!state.confirmed().contains(peers.nodeId())
         || state.confirmed().containsAll(peers.voters())) {
       // The second: the voter that was waited for has been removed.
@@ -118,7 +123,7 @@ final class Archiver {
   /** A view makes the store write its buffered rows, so one that finds nothing stays rare. */
   private SegmentPlan nextPlan(ArchiveState state) {
     long pauseMillis =
-        Math.min(Limits.ARCHIVE_PLAN_MILLIS_MAX, Math.max(SECOND_MILLIS, state.afterMillis() / 4));
+        Math.min(ARCHIVE_PLAN_MILLIS_MAX, Math.max(SECOND_MILLIS, state.afterMillis() / 4));
     try (StateView view = machine.view()) {
       SegmentPlan next = SegmentPlan.next(view, state, Limits.SEGMENT_BYTES).orElse(null);
       planning.begin(next == null ? pauseMillis : 0);

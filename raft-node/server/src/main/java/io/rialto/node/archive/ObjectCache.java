@@ -28,11 +28,16 @@ import java.util.function.Supplier;
  * a bounded rate. Readers of the same object share a download. Thread-safe.
  */
 final class ObjectCache implements AutoCloseable {
+  /** Requests to the store for readers and restores, however small their objects are. */
+  private static final int ARCHIVE_REQUESTS_PER_SECOND = 200;
+
+  private static final int ARCHIVE_DOWNLOAD_THREADS = 4;
+
   private static final long HEARTBEAT_MILLIS = 500;
 
   /** What the smallest object counts as, against the rate. */
   private static final int REQUEST_BYTES =
-      Limits.ARCHIVE_READ_BYTES_PER_SECOND / Limits.ARCHIVE_REQUESTS_PER_SECOND;
+      Limits.ARCHIVE_READ_BYTES_PER_SECOND / ARCHIVE_REQUESTS_PER_SECOND;
 
   /** What it counts as against the size. */
   private static final int FILE_BYTES = 16 << 10;
@@ -42,7 +47,7 @@ final class ObjectCache implements AutoCloseable {
   private final RateLimiter rate = RateLimiter.create(Limits.ARCHIVE_READ_BYTES_PER_SECOND);
   private final ExecutorService downloads =
       Executors.newFixedThreadPool(
-          Limits.ARCHIVE_DOWNLOAD_THREADS,
+          ARCHIVE_DOWNLOAD_THREADS,
           new ThreadFactoryBuilder().setDaemon(true).setNameFormat("rialto-download-%d").build());
   private final Cache<ArchiveObject, Scratch.File> files;
   private final LongConsumer suspects;

@@ -6,7 +6,6 @@ import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;
@@ -19,6 +18,9 @@ import java.util.Optional;
  * thread; blocks.
  */
 final class Pruner {
+  /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
+  private static final int ARCHIVE_DELETE_MILLIS = 60_000;
+
   private static final long PAUSE_MILLIS_MIN = 2_000;
 
   private final ReplicatedMachine machine;
@@ -55,8 +57,7 @@ final class Pruner {
     machine.deleteArchived(state.watermark());
     provenUpTo = state.watermark();
     deletion.begin(
-        Math.min(
-            Limits.ARCHIVE_DELETE_MILLIS, Math.max(PAUSE_MILLIS_MIN, 2 * state.afterMillis())));
+        Math.min(ARCHIVE_DELETE_MILLIS, Math.max(PAUSE_MILLIS_MIN, 2 * state.afterMillis())));
   }
 
   private void prove(ArchiveState state) throws IOException {

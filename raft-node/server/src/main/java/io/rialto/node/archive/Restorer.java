@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * is for one thread, and blocks.
  */
 final class Restorer {
+  /** The pause between two looks at objects that are being restored doubles up to this. */
+  private static final int RESTORE_LOOK_MILLIS_MAX = 300_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(Restorer.class);
   private static final long FIRST_PAUSE_MILLIS = 1_000;
 
@@ -33,7 +36,7 @@ final class Restorer {
   private final ObjectCache cache;
   private final Cache<Restore, Job> jobs =
       CacheBuilder.newBuilder()
-          .expireAfterAccess(Duration.ofMillis(2L * Limits.RESTORE_LOOK_MILLIS_MAX))
+          .expireAfterAccess(Duration.ofMillis(2L * RESTORE_LOOK_MILLIS_MAX))
           .build();
   private byte[] nextKey = new byte[0];
 
@@ -99,7 +102,7 @@ final class Restorer {
       LOG.warn("a restore from cold storage is retried: {}", e.getMessage());
     }
     job.pause.begin(job.pauseMillis);
-    job.pauseMillis = Math.min(2 * job.pauseMillis, Limits.RESTORE_LOOK_MILLIS_MAX);
+    job.pauseMillis = Math.min(2 * job.pauseMillis, RESTORE_LOOK_MILLIS_MAX);
   }
 
   /** Asks for what is cold. Of a user's history only the segments that have any are restored. */

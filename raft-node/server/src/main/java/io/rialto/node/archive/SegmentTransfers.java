@@ -5,7 +5,6 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -15,6 +14,9 @@ import java.util.Optional;
 
 /** Uploads a segment, and checks one against this replica's own rows. Blocks; for one thread. */
 final class SegmentTransfers {
+  /** The pause before another copy of a damaged upload doubles from a second up to this. */
+  private static final int SEGMENT_COPY_MILLIS_MAX = 86_400_000;
+
   private static final int NAME_HASH_DIGITS = 16;
 
   private final ArchiveStores stores;
@@ -70,8 +72,7 @@ final class SegmentTransfers {
     if (!nextCopy.isOver()) {
       return false;
     }
-    copyPauseMillis =
-        Math.min(Limits.SEGMENT_COPY_MILLIS_MAX, Math.max(1_000, 2 * copyPauseMillis));
+    copyPauseMillis = Math.min(SEGMENT_COPY_MILLIS_MAX, Math.max(1_000, 2 * copyPauseMillis));
     nextCopy.begin(copyPauseMillis);
     return true;
   }

@@ -33,6 +33,12 @@ import org.slf4j.LoggerFactory;
  * and address of a former one.
  */
 public final class Bootstrap implements AutoCloseable {
+  /** Once an empty node has waited for so long, it says so in its log, and asks less often. */
+  private static final long ROLL_CALL_PATIENCE_MILLIS = 5_000;
+
+  /** This often, then; and a node that knows no leader looks so often whether others wait. */
+  private static final long ROLL_CALL_PATIENT_MILLIS = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
   private static final String JOINING = "joining: no leader answers";
 
@@ -88,12 +94,11 @@ public final class Bootstrap implements AutoCloseable {
     long start = System.nanoTime();
     while (!closed && !mayStart(floors)) {
       long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      boolean isPatient = waitedMillis >= Limits.ROLL_CALL_PATIENCE_MILLIS;
+      boolean isPatient = waitedMillis >= ROLL_CALL_PATIENCE_MILLIS;
       if (isPatient) {
         log();
       }
-      TimeUnit.MILLISECONDS.sleep(
-          isPatient ? Limits.ROLL_CALL_PATIENT_MILLIS : Limits.ROLL_CALL_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(isPatient ? ROLL_CALL_PATIENT_MILLIS : Limits.ROLL_CALL_MILLIS);
     }
     reason = null;
     return !closed;
@@ -176,8 +181,8 @@ public final class Bootstrap implements AutoCloseable {
     blank = false;
     looks.scheduleWithFixedDelay(
         () -> look(hasDataAndNoLeader),
-        Limits.ROLL_CALL_PATIENT_MILLIS,
-        Limits.ROLL_CALL_PATIENT_MILLIS,
+        ROLL_CALL_PATIENT_MILLIS,
+        ROLL_CALL_PATIENT_MILLIS,
         TimeUnit.MILLISECONDS);
   }
 

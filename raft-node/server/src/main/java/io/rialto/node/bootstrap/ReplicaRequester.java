@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * asks the leader whenever it is not ready.
  */
 public final class ReplicaRequester implements AutoCloseable {
+  /** A read replica that is not ready asks the leader this often whether it was removed. */
+  private static final int REPLICA_CHECK_MILLIS = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaRequester.class);
   private static final String FILE = DataFile.ADMISSION.fileName();
 
@@ -103,7 +106,7 @@ public final class ReplicaRequester implements AutoCloseable {
       }
       reason = null;
       while (true) {
-        TimeUnit.MILLISECONDS.sleep(Limits.REPLICA_CHECK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(REPLICA_CHECK_MILLIS);
         if (!isReady.getAsBoolean()) {
           leader.ask(this::ask).ifPresent(why -> LOG.debug("no word on a removal: {}", why));
         }

@@ -34,6 +34,12 @@ import org.slf4j.LoggerFactory;
 
 /** The gRPC server: its threads and limits, and the policy that every call passes first. */
 public final class PublicPort {
+  /** Threads that run gRPC's callbacks; none of them ever blocks. */
+  private static final int CALL_THREADS = 4;
+
+  /** Threads for questions and orders to the node as such, which may wait for the machine. */
+  private static final int CLUSTER_CALL_THREADS = 2;
+
   private static final Logger LOG = LoggerFactory.getLogger(PublicPort.class);
 
   /** Held, because the JDK forgets a logger's filter with the logger. */
@@ -51,9 +57,8 @@ public final class PublicPort {
   }
 
   private final IngressOptions options;
-  private final ThreadPoolExecutor callThreads = threads("rialto-call", Limits.CALL_THREADS);
-  private final ThreadPoolExecutor clusterThreads =
-      threads("rialto-cluster", Limits.CLUSTER_CALL_THREADS);
+  private final ThreadPoolExecutor callThreads = threads("rialto-call", CALL_THREADS);
+  private final ThreadPoolExecutor clusterThreads = threads("rialto-cluster", CLUSTER_CALL_THREADS);
   private final HealthStatusManager health = new HealthStatusManager();
   private final Refusals refusals = new Refusals();
   private final ConnectionLimit connections =

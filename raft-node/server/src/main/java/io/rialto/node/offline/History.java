@@ -13,7 +13,6 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.offline.Watchdog.RuleFailure;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.StoredLog;
@@ -41,9 +40,11 @@ import java.util.stream.Collectors;
  * from one of them. One thread.
  */
 public final class History {
+  /** An entry that is replayed offline counts as hanging after so long. */
+  private static final int OFFLINE_ENTRY_MILLIS_MAX = 30_000;
+
   /** For the rules of state machines. */
-  public static final Watchdog WATCHDOG =
-      new Watchdog(Duration.ofMillis(Limits.OFFLINE_ENTRY_MILLIS_MAX));
+  public static final Watchdog WATCHDOG = new Watchdog(Duration.ofMillis(OFFLINE_ENTRY_MILLIS_MAX));
 
   /** Newest first. One that turns out to be damaged is taken out. */
   private final List<Checkpoint> checkpoints;

@@ -6,6 +6,9 @@ import io.rialto.metrics.PagePort;
 /**
  * The bounds of a node's queues, batches, messages, caches and retries. None of them decides what
  * the machine answers (those are {@code MachineLimits}): they may differ between nodes.
+ *
+ * <p>A bound belongs here if docs/reference/limits.md shows it, or if several classes use it. Put
+ * any other into the class that uses it.
  */
 public final class Limits {
 
@@ -29,9 +32,6 @@ public final class Limits {
   /** Unary calls in one batch of a gateway. */
   public static final int BATCHED_CALLS_MAX = 64;
 
-  /** Command streams of callers without rights that stay open to have each command refused. */
-  public static final int REFUSED_STREAMS_MAX = 64;
-
   /**
    * Calls that a follower passes on to one leader at once, over as many connections as that takes.
    * The next one is answered OVERLOADED.
@@ -47,20 +47,8 @@ public final class Limits {
   /** How long a node tries to connect to another before it begins anew. */
   public static final int PEER_CONNECT_MILLIS_MAX = 2_000;
 
-  /** The pause between a voter's checks of another voter's Raft port. */
-  public static final long PEER_CHECK_MILLIS = 2_000;
-
-  /** The same after a failure. */
-  public static final long PEER_CHECK_AGAIN_MILLIS = 1_000;
-
   /** How long a peer has to answer a check, also on an overloaded host. */
   public static final long PEER_CHECK_MILLIS_MAX = 10_000;
-
-  /** Checks on one connection, before a new one has to succeed. */
-  public static final int PEER_CHECKS_PER_CONNECTION_MAX = 30;
-
-  /** How much later than this node a peer may start before the log calls it unreachable. */
-  public static final long PEER_START_MILLIS_MAX = 20_000;
 
   /** Characters of a check's error, which may quote whatever listens at the address. */
   public static final int PEER_ERROR_LENGTH_MAX = 300;
@@ -71,38 +59,17 @@ public final class Limits {
   /** Characters of a host in a member's address, which goes into the log. */
   public static final int HOST_LENGTH_MAX = 255;
 
-  /** Addresses that are tried for one question. */
-  public static final int WAYS_TRIED_MAX = 100;
-
   /** Nodes whose announced vote floor is remembered. Every Raft request carries them all. */
   public static final int KNOWN_FLOORS_MAX = 32;
 
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 
-  /** Before a member is removed, the others have this long to answer the leader. */
-  public static final int QUORUM_CHECK_MILLIS_MAX = 2_000;
-
-  /** Committed entries that a listener may not have applied yet when it gets a vote. */
-  public static final int LISTENER_LAG_ENTRIES_MAX = 500;
-
-  /** A listener that has not asked the leader for a vote for so long is let go. */
-  public static final int LISTENER_SILENT_MILLIS_MAX = 20_000;
-
   /** The leader sends the log to each read replica itself. */
   public static final int READ_REPLICAS_MAX = 16;
 
   /** A call between the leader and a read replica: a barrier, or the check before an upgrade. */
   public static final int REPLICA_CALL_MILLIS_MAX = 3_000;
-
-  /** A read replica that is not ready asks the leader this often whether it was removed. */
-  public static final int REPLICA_CHECK_MILLIS = 1_000;
-
-  /** Threads that run gRPC's callbacks; none of them ever blocks. */
-  public static final int CALL_THREADS = 4;
-
-  /** Threads for questions and orders to the node as such, which may wait for the machine. */
-  public static final int CLUSTER_CALL_THREADS = 2;
 
   /** Connections to the client port, if open files and heap allow: more than there are sessions. */
   public static final int CLIENT_CONNECTIONS_MAX = 16_384;
@@ -220,9 +187,6 @@ public final class Limits {
   /** Bytes that the sequencer puts into one log entry. */
   public static final int ENTRY_BYTES_MAX = 512 * 1024;
 
-  /** A larger entry is refused before Ratis sees it, whose own limit is 1 MiB. */
-  public static final int RATIS_ENTRY_BYTES_MAX = 1_000_000;
-
   /** Quotes in one log entry. */
   public static final int ENTRY_QUOTES_MAX = 64;
 
@@ -267,9 +231,6 @@ public final class Limits {
   /** How long one reading may take; it can be wrong by half of that. */
   public static final long CLOCK_CALL_MILLIS_MAX = 2_000;
 
-  /** A reading counts for this long. */
-  public static final long CLOCK_READING_MILLIS_MAX = 15_000;
-
   /** How long commands wait at a leader that does not know a majority's clocks. */
   public static final long CLOCK_WAIT_MILLIS_MAX = 5_000;
 
@@ -310,19 +271,7 @@ public final class Limits {
   /** A node is judged by this many samples of a second each. */
   public static final int SLOW_WINDOW_SECONDS = 10;
 
-  /**
-   * Its CPU is not judged for this long after its start, while the JIT compilers compete for it.
-   */
-  public static final int SLOW_WARM_UP_SECONDS = 30;
-
-  /** A disk that completes no pending log write for this long hangs. */
-  public static final int DISK_HUNG_SECONDS = 5;
-
-  /**
-   * The pause between a sick leader's attempts to hand over doubles from the first to the second.
-   */
-  public static final long HAND_OVER_BACKOFF_MILLIS_MIN = 5_000;
-
+  /** The pause between a sick leader's attempts to hand over doubles up to this. */
   public static final long HAND_OVER_BACKOFF_MILLIS_MAX = 60_000;
 
   // Elections.
@@ -343,17 +292,8 @@ public final class Limits {
   /** Such a node asks the others this often whether it may take part. */
   public static final long ROLL_CALL_MILLIS = 100;
 
-  /** Once it has waited for so long, it says so in its log, and asks less often. */
-  public static final long ROLL_CALL_PATIENCE_MILLIS = 5_000;
-
-  /** This often, then; and a node that knows no leader looks so often whether others wait. */
-  public static final long ROLL_CALL_PATIENT_MILLIS = 1_000;
-
   /** How long another node may take to answer. */
   public static final long ROLL_CALL_ANSWER_MILLIS_MAX = 2_000;
-
-  /** Quorum probes that a node serves for callers with neither a login nor a node's certificate. */
-  public static final int QUORUM_PROBES_PER_SECOND_MAX = 1;
 
   // Comparing replicas.
 
@@ -425,9 +365,6 @@ public final class Limits {
   /** Characters of a quote's cryptokey, proxy name and key id. */
   public static final int QUOTE_TEXT_LENGTH_MAX = 128;
 
-  /** The longest pause of a symbol's refreshes here; the quote proxy keeps longer ones itself. */
-  public static final int TRIGGER_REFRESH_PAUSE_MILLIS_MAX = 60_000;
-
   /** How often the leader looks for armed triggers whose quote has run out. */
   public static final int TRIGGER_REFRESH_MILLIS = 500;
 
@@ -439,14 +376,8 @@ public final class Limits {
    */
   public static final int TRIGGER_REFRESH_SPREAD_MILLIS = 3_000;
 
-  /** How often the leader asks a quote proxy for its source and budget. */
-  public static final int PROXY_STATUS_MILLIS = 2_000;
-
   /** A shorter wait for the price budget is not reported as unchecked orders. */
   public static final int BUDGET_WAIT_REPORTED_MILLIS = 10_000;
-
-  /** With a daily budget, a scheduled symbol that is unchanged for so long is fetched hourly. */
-  public static final int PRICE_QUIET_MILLIS = 600_000;
 
   /** How many slots ahead scheduled fetches are booked. */
   public static final int TIMETABLE_SLOTS_MAX = 131_072;
@@ -456,12 +387,6 @@ public final class Limits {
 
   /** Held symbols that are kept fresh at one time: for portfolios, and as many for the ranking. */
   public static final int VALUED_SYMBOLS_MAX = 1_024;
-
-  /** For how long one look at an account or the ranking keeps its symbols fresh. */
-  public static final int VALUATION_LOOK_MILLIS = 30_000;
-
-  /** Requests for held symbols in flight, and so begun in one refresh. */
-  public static final int VALUATIONS_OUTSTANDING_MAX = 4;
 
   // Reads.
 
@@ -473,9 +398,6 @@ public final class Limits {
    * answered OVERLOADED meanwhile.
    */
   public static final long QUERY_SLOW_MILLIS = 1_000;
-
-  /** So many threads of slow queries are replaced. */
-  public static final int SLOW_QUERIES_MAX = 32;
 
   /** A query that has not returned by then is answered with RULE_FAILED. */
   public static final long QUERY_MILLIS_MAX = 8_000;
@@ -489,71 +411,20 @@ public final class Limits {
   /** How long a node holds a query that awaits a change. */
   public static final int QUERY_WAIT_MILLIS_MAX = 3_000;
 
-  /** Woken queries that run or are queued at one time, so that other queries find room. */
-  public static final int QUERIES_WOKEN_MAX = 16;
-
-  /** A large ranking is shared for so many times as long as it took to compute. */
-  public static final int RANKING_SHARED_TIMES = 4;
-
-  /** Rankings that are kept for their further pages; fewer if they are large. */
-  public static final int RANKINGS_KEPT_MAX = 64;
-
-  /** Long enough for the retry of the caller who asked for a large ranking. */
-  public static final long RANKING_SHARED_MILLIS_MIN = 5_000;
-
-  /** How often a node that waits at a halting entry asks the other members. */
-  public static final long TAKEOVER_LOOK_MILLIS = 100;
-
-  /** How long a node that starts with another jar waits to hear of a halt from every member. */
-  public static final long TAKEOVER_START_MILLIS_MAX = 30_000;
-
-  /** How long it may take to fetch the jar that took over there. */
-  public static final long JAR_FETCH_MILLIS_MAX = 60_000;
-
   /** Reads that wait for a barrier, for an index or for a thread. */
   public static final int READS_WAITING_MAX = 1_024;
 
   /** How long a read waits for an index to be applied here. */
   public static final int READ_WAIT_MILLIS_MAX = 10_000;
 
-  /** Passwords that wait to be hashed or compared: one takes tens of milliseconds. */
-  public static final int PASSWORDS_WAITING_MAX = 16;
-
-  /** Those of them that may come from one address. */
-  public static final int PASSWORDS_PER_ADDRESS_MAX = 8;
-
-  /** How long another node may take to hash a password; then it is done here. */
-  public static final int HASH_ELSEWHERE_MILLIS_MAX = 2_000;
-
   public static final int PASSWORD_LENGTH_MIN = 8;
   public static final int PASSWORD_LENGTH_MAX = 1_024;
-
-  /** The longest delay of the answer to a wrong password: well within one attempt of a client. */
-  public static final int WRONG_ANSWER_MILLIS_MAX = 1_000;
-
-  /** The longest that an address waits for its next try at an account, after a wrong password. */
-  public static final int WRONG_TRY_MILLIS_MAX = 10_000;
-
-  /** For so long wrong tries count. */
-  public static final int WRONG_TRIES_REMEMBERED_MILLIS = 15 * 60_000;
-
-  /** Accounts and addresses whose wrong tries are counted. */
-  public static final int WRONG_TRIES_KNOWN_MAX = 10_000;
 
   /** How often an open stream checks whether its login has expired. */
   public static final int LOG_IN_LOOK_MILLIS = 1_000;
 
   /** Characters in the name of an API key. */
   public static final int API_KEY_NAME_LENGTH_MAX = 64;
-
-  /** Log-ins refused within so long make one line in the list of such events. */
-  public static final int LOG_INS_REFUSED_MILLIS = 1_000;
-
-  /**
-   * Uses of log-ins on their way into the log, and names in one such second; others are not told
-   * apart.
-   */
-  public static final int ACCESS_NOTES_MAX = 256;
 
   /** Dumps and readings of all accounts that run at once, each on a thread of its own. */
   public static final int SCANS_MAX = 4;
@@ -614,20 +485,6 @@ public final class Limits {
   /** When a poll beyond those limits should ask again. */
   public static final int RETRY_EVENT_POLL_MILLIS = 1_000;
 
-  /** How often a node with waiting polls looks for new events. */
-  public static final int EVENT_LOOK_MILLIS = 50;
-
-  /** Polls that one look answers, so that other reads find room. */
-  public static final int EVENT_POLLS_WOKEN_MAX = 128;
-
-  /**
-   * Pages of events that are read from the archive at a time; fewer than there are query threads.
-   */
-  public static final int EVENT_ARCHIVE_READERS_MAX = 1;
-
-  /** How long one of them waits for a download. */
-  public static final int EVENT_ARCHIVE_WAIT_MILLIS_MAX = 1_500;
-
   // Retry hints and shutdown.
 
   /** When to send again to a node that does not know a leader, or was about to stop. */
@@ -636,20 +493,14 @@ public final class Limits {
   /** When to send again to a node whose queues are full. */
   public static final int RETRY_OVERLOADED_MILLIS = 250;
 
-  /** When to send again a command that could not get a price. */
-  public static final int RETRY_QUOTE_MILLIS = 1_000;
-
-  /** The same at most, however long the quote proxy pauses: an operator may end the pause. */
+  /**
+   * When at the latest to send again a command that could not get a price, however long the quote
+   * proxy pauses: an operator may end the pause.
+   */
   public static final int RETRY_QUOTE_MILLIS_MAX = 5_000;
 
   /** How long a stopping node waits for entries in flight and for its callers to hang up. */
   public static final int STOP_MILLIS_MAX = 5_000;
-
-  /** How long a leader that is being stopped waits for its followers to say how far they are. */
-  public static final int SUCCESSOR_ANSWER_MILLIS_MAX = 500;
-
-  /** How long it then waits for one of them to take leadership over. */
-  public static final int STOP_TRANSFER_MILLIS_MAX = 2_500;
 
   // Backups.
 
@@ -659,31 +510,10 @@ public final class Limits {
   /** The same as a share of the disk, if that is less. */
   public static final int BACKUP_LOG_PERCENT_MAX = 10;
 
-  /** How long a backup waits for a node that lags, and as long for its disk. */
-  public static final int BACKUP_WAIT_MILLIS_MAX = 10_000;
-
   /** Backup folders that a node keeps a mark for. */
   public static final int BACKUP_FOLDERS_MAX = 16;
 
-  /** Characters of a backup folder's path, and of its host's name, that a mark holds. */
-  public static final int BACKUP_FOLDER_CHARS_MAX = 1_024;
-
-  /** How long log is kept for a folder that has had one backup, without a schedule. */
-  public static final int BACKUP_TRIAL_DAYS = 8;
-
-  /** The same for a folder that has had several. */
-  public static final int BACKUP_UNSCHEDULED_DAYS = 35;
-
-  /** How long a backup service trusts a file that it has checked and that looks unchanged. */
-  public static final int BACKUP_RECHECK_HOURS = 24;
-
-  /** An alarm about backups is repeated in the log after so long. */
-  public static final int BACKUP_ALARM_MILLIS = 10 * 60_000;
-
   // Recovery and inspection.
-
-  /** An entry that is replayed offline counts as hanging after so long. */
-  public static final int OFFLINE_ENTRY_MILLIS_MAX = 30_000;
 
   /** The entries that {@code restore --try-upgrade} applies after that of the upgrade. */
   public static final int UPGRADE_TRIAL_ENTRIES_MAX = 100_000;
@@ -696,30 +526,17 @@ public final class Limits {
   /** How often the free space of the disk is looked at. */
   public static final int DISK_LOOK_MILLIS = 1_000;
 
-  /** How often a node that is low on disk looks for something to delete. */
-  public static final int RECLAIM_MILLIS = 5_000;
-
-  public static final int SCRUB_BYTES_PER_SECOND_MIN = 100_000;
-
   /** Findings that the reply to a scrub lists. */
   public static final int SCRUB_FINDINGS_MAX = 100;
 
-  public static final int REPAIRS_PER_DAY_MAX = 1_000;
-
   /** How often a node checks whether a scrub is due, or a repair has become safe. */
   public static final int REPAIR_LOOK_MILLIS = 500;
-
-  /** The pause after a scrub or a repair has failed. */
-  public static final int REPAIR_RETRY_MILLIS = 10_000;
 
   /** The deadline of a damaged node's calls to the others. */
   public static final int REPAIR_CALL_MILLIS_MAX = 5_000;
 
   /** How long a node that cannot run waits for a quorum of undamaged voters before it halts. */
   public static final int REPAIR_WAIT_MILLIS_MAX = 60_000;
-
-  /** How long a voter backs a repair without hearing of it, which must cover a restart. */
-  public static final int REPAIR_RESERVATION_MILLIS = 60_000;
 
   /** A leader whose disk is all but full gives way once in so many looks. */
   public static final int DISK_LOOKS_PER_STEP_DOWN = 30;
@@ -741,50 +558,11 @@ public final class Limits {
   /** What a node downloads for all readers together. */
   public static final int ARCHIVE_READ_BYTES_PER_SECOND = 32 << 20;
 
-  /** Requests to the store for readers and restores, however small their objects are. */
-  public static final int ARCHIVE_REQUESTS_PER_SECOND = 200;
-
-  public static final int ARCHIVE_DOWNLOAD_THREADS = 4;
-
   /** How often a node looks whether the archive has work for it. */
   public static final int ARCHIVE_LOOK_MILLIS = 250;
 
-  /** The longest pause between two searches for events that are old enough. */
-  public static final int ARCHIVE_PLAN_MILLIS_MAX = 60_000;
-
   /** After a failure the pause doubles from a second up to this. */
   public static final int ARCHIVE_RETRY_MILLIS_MAX = 30_000;
-
-  /** A segment that has awaited confirmation for so long raises the alarm, and is checked again. */
-  public static final int ARCHIVE_PENDING_MILLIS = 60_000;
-
-  /** A call to the archive's store that has been in flight for so long raises the alarm. */
-  public static final int ARCHIVE_CALL_MILLIS = 60_000;
-
-  /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
-  public static final int ARCHIVE_DELETE_MILLIS = 60_000;
-
-  /**
-   * The pause between two checks of archived segments is a second per segment, but at least this.
-   */
-  public static final int ARCHIVE_CHECK_MILLIS_MIN = 30_000;
-
-  /** And at most this. */
-  public static final int ARCHIVE_CHECK_MILLIS_MAX = 86_400_000;
-
-  /**
-   * How often the leader reads one archived segment in full, to find damage that keeps the size.
-   */
-  public static final int ARCHIVE_SAMPLE_MILLIS = 600_000;
-
-  /** Segments that are checked before the policy is read again. */
-  public static final int ARCHIVE_CHECK_SEGMENTS = 16;
-
-  /** The pause before another copy of a damaged upload doubles from a second up to this. */
-  public static final int SEGMENT_COPY_MILLIS_MAX = 86_400_000;
-
-  /** The pause between two looks at objects that are being restored doubles up to this. */
-  public static final int RESTORE_LOOK_MILLIS_MAX = 300_000;
 
   /** Restores that are advanced in one turn, and shown in the archive's status. */
   public static final int RESTORES_AT_ONCE = 100;

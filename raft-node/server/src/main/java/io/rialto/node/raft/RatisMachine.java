@@ -4,7 +4,6 @@ import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.apply.MachineHost;
@@ -28,6 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /** The state machine as Ratis replicates it. */
 final class RatisMachine implements ReplicatedMachine {
+  /** A larger entry is refused before Ratis sees it, whose own limit is 1 MiB. */
+  static final int RATIS_ENTRY_BYTES_MAX = 1_000_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(RatisMachine.class);
 
   private final DivisionSource division;
@@ -63,7 +65,7 @@ final class RatisMachine implements ReplicatedMachine {
 
   @Override
   public CompletableFuture<EntryResult> submit(LogEntry entry) {
-    if (entry.getSerializedSize() > Limits.RATIS_ENTRY_BYTES_MAX) {
+    if (entry.getSerializedSize() > RATIS_ENTRY_BYTES_MAX) {
       // Ratis would answer by making the leader step down.
       String reason = "an entry of " + entry.getSerializedSize() + " bytes is too large";
       return CompletableFuture.failedFuture(new NotReplicatedException(reason, false, null));

@@ -1,10 +1,13 @@
 package io.rialto.node.repair;
 
-import io.rialto.node.ops.Limits;
 import picocli.CommandLine.Option;
 
 /** A node's options for scrub and repair. The environment sets them for a whole local cluster. */
 public final class RepairOptions {
+  private static final int SCRUB_BYTES_PER_SECOND_MIN = 100_000;
+
+  private static final int REPAIRS_PER_DAY_MAX = 1_000;
+
   @Option(
       names = "--scrub-interval-seconds",
       defaultValue = "${env:RIALTO_SCRUB_INTERVAL_SECONDS:-86400}",
@@ -33,13 +36,12 @@ public final class RepairOptions {
     if (scrubIntervalSeconds < 0) {
       throw new IllegalArgumentException("--scrub-interval-seconds must not be negative");
     }
-    if (scrubBytesPerSecond < Limits.SCRUB_BYTES_PER_SECOND_MIN) {
+    if (scrubBytesPerSecond < SCRUB_BYTES_PER_SECOND_MIN) {
       throw new IllegalArgumentException(
-          "--scrub-bytes-per-second must be at least " + Limits.SCRUB_BYTES_PER_SECOND_MIN);
+          "--scrub-bytes-per-second must be at least " + SCRUB_BYTES_PER_SECOND_MIN);
     }
-    if (repairsPerDay < 0 || repairsPerDay > Limits.REPAIRS_PER_DAY_MAX) {
-      throw new IllegalArgumentException(
-          "--repairs-per-day must be 0 to " + Limits.REPAIRS_PER_DAY_MAX);
+    if (repairsPerDay < 0 || repairsPerDay > REPAIRS_PER_DAY_MAX) {
+      throw new IllegalArgumentException("--repairs-per-day must be 0 to " + REPAIRS_PER_DAY_MAX);
     }
   }
 }

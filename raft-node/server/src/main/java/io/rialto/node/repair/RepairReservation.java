@@ -1,6 +1,5 @@
 package io.rialto.node.repair;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.ReserveRepairReply;
 import io.rialto.proto.cluster.ReserveRepairRequest;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +12,9 @@ import java.util.function.Supplier;
  * afterwards its status says that it is rebuilding. Thread-safe.
  */
 public final class RepairReservation {
+  /** How long a voter backs a repair without hearing of it, which must cover a restart. */
+  static final int REPAIR_RESERVATION_MILLIS = 60_000;
+
   private final Supplier<CompletableFuture<Boolean>> scrub;
   private final LongSupplier nanos;
   private String holder = "";
@@ -30,8 +32,7 @@ public final class RepairReservation {
    */
   public synchronized ReserveRepairReply answer(ReserveRepairRequest request) {
     boolean hasExpired =
-        nanos.getAsLong() - renewedNanos
-            > TimeUnit.MILLISECONDS.toNanos(Limits.REPAIR_RESERVATION_MILLIS);
+        nanos.getAsLong() - renewedNanos > TimeUnit.MILLISECONDS.toNanos(REPAIR_RESERVATION_MILLIS);
     if (hasExpired || (request.getRelease() && holder.equals(request.getNodeId()))) {
       holder = "";
     }

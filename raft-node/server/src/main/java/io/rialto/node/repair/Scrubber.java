@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * It has one thread for that; the public methods are for any thread.
  */
 public final class Scrubber implements AutoCloseable {
+  /** The pause after a scrub or a repair has failed. */
+  private static final int REPAIR_RETRY_MILLIS = 10_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
   private final RaftNode node;
@@ -156,7 +159,7 @@ public final class Scrubber implements AutoCloseable {
       if (!(e instanceof NotOpenException) && !thread.isShutdown()) {
         LOG.warn("a scrub or repair failed, and is tried again: {}", Reasons.of(e));
         prospect = ". The repair failed, and is tried again: " + Reasons.of(e);
-        retryNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.REPAIR_RETRY_MILLIS);
+        retryNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REPAIR_RETRY_MILLIS);
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.rialto.node.repair;
 
 import io.rialto.node.ops.DiskGuard;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.raft.NodeStorage;
 import io.rialto.node.raft.RaftNode;
@@ -22,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * runs it.
  */
 final class SpaceReclaim {
+  /** How often a node that is low on disk looks for something to delete. */
+  private static final int RECLAIM_MILLIS = 5_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaim.class);
 
   /** The room that it takes to begin a new log segment, with a margin. */
@@ -57,7 +59,7 @@ final class SpaceReclaim {
     } else if (System.nanoTime() - dueNanos >= 0
         && node.monitor().ready()
         && node.storage().damage().isEmpty()) {
-      dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.RECLAIM_MILLIS);
+      dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RECLAIM_MILLIS);
       reclaim(node.storage());
     }
   }

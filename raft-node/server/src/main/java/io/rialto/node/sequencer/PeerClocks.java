@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
  * any moment. Thread-safe.
  */
 public final class PeerClocks {
+  /** A reading of a peer's clock counts for this long. */
+  private static final long CLOCK_READING_MILLIS_MAX = 15_000;
+
   /** A wall clock that is further from the stamps has jumped, and is not followed. */
   private static final long CORRECTION_MILLIS_MAX = 10_000;
 
@@ -26,8 +29,7 @@ public final class PeerClocks {
     }
 
     boolean counts(long nowNanos) {
-      return nowNanos - takenNanos
-          <= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READING_MILLIS_MAX);
+      return nowNanos - takenNanos <= TimeUnit.MILLISECONDS.toNanos(CLOCK_READING_MILLIS_MAX);
     }
 
     boolean isClose(long millis, long nowNanos) {

@@ -32,6 +32,12 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class EventPolls {
+  /** How often a node with waiting polls looks for new events. */
+  private static final int EVENT_LOOK_MILLIS = 50;
+
+  /** Polls that one look answers, so that other reads find room. */
+  private static final int EVENT_POLLS_WOKEN_MAX = 128;
+
   private static final Logger LOG = LoggerFactory.getLogger(EventPolls.class);
   private static final int USER_HASHES = 1 << 16;
 
@@ -96,7 +102,7 @@ final class EventPolls {
     ScheduledExecutorService thread = timer;
     if (thread != null && !polls.isEmpty() && !isLookScheduled.getAndSet(true)) {
       try {
-        thread.schedule(this::look, Limits.EVENT_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        thread.schedule(this::look, EVENT_LOOK_MILLIS, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException stopping) {
         close();
       }
@@ -106,8 +112,7 @@ final class EventPolls {
   private void look() {
     readNewEntries();
     int woken = 0;
-    for (Iterator<Poll> all = polls.iterator();
-        all.hasNext() && woken < Limits.EVENT_POLLS_WOKEN_MAX; ) {
+    for (Iterator<Poll> all = polls.iterator(); all.hasNext() && woken < EVENT_POLLS_WOKEN_MAX; ) {
       Poll poll = all.next();
       if (isDue(poll)) {
         all.remove();

@@ -7,7 +7,6 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.QueryContext.Obstacle;
-import io.rialto.node.ops.Limits;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,9 @@ import java.util.function.Predicate;
  * attempt finds it cached.
  */
 final class FeedSource implements QueryContext.AuditSource {
+  /** How long a page of archived events waits for a download. */
+  private static final int EVENT_ARCHIVE_WAIT_MILLIS_MAX = 1_500;
+
   private final AskedQuery query;
   private final String user;
   private final Semaphore archiveReaders;
@@ -98,7 +100,7 @@ final class FeedSource implements QueryContext.AuditSource {
 
   private void giveUpIfLate() {
     if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos)
-        > Limits.EVENT_ARCHIVE_WAIT_MILLIS_MAX) {
+        > EVENT_ARCHIVE_WAIT_MILLIS_MAX) {
       throw new Overdue();
     }
   }

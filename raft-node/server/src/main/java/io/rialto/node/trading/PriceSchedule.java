@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
  * <p>Times are log time. Confined to the sequencer's thread.
  */
 final class PriceSchedule {
+  /** With a daily budget, a scheduled symbol that is unchanged for so long is fetched hourly. */
+  private static final int PRICE_QUIET_MILLIS = 600_000;
+
   private static final long HOUR_MILLIS = 3_600_000;
 
   /** US exchanges open at half past, and have a price a minute later. */
@@ -255,8 +258,7 @@ final class PriceSchedule {
       turn.changedMillis = askedMillis;
     }
     turn.latest = quote;
-    turn.isQuiet =
-        budget.hasPerDay() && askedMillis - turn.changedMillis >= Limits.PRICE_QUIET_MILLIS;
+    turn.isQuiet = budget.hasPerDay() && askedMillis - turn.changedMillis >= PRICE_QUIET_MILLIS;
   }
 
   /** The stock has had its turn, with a quote or without. */

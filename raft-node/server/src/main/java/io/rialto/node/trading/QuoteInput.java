@@ -52,6 +52,12 @@ import java.util.function.Predicate;
  */
 public final class QuoteInput implements ExternalInput {
 
+  /** The longest pause of a symbol's refreshes here; the quote proxy keeps longer ones itself. */
+  private static final int TRIGGER_REFRESH_PAUSE_MILLIS_MAX = 60_000;
+
+  /** When to send again a command that could not get a price. */
+  private static final int RETRY_QUOTE_MILLIS = 1_000;
+
   /** Of 2 to the power of 32: multiplied by it, numbers that are close lie far apart. */
   private static final int GOLDEN_RATIO = 0x9E3779B9;
 
@@ -475,7 +481,7 @@ public final class QuoteInput implements ExternalInput {
 
   /** Commands that joined the refresh ask for themselves: the proxy does more for them. */
   private void pauseRefresh(String symbol, long millis) {
-    long pauseMillis = Math.min(millis, Limits.TRIGGER_REFRESH_PAUSE_MILLIS_MAX);
+    long pauseMillis = Math.min(millis, TRIGGER_REFRESH_PAUSE_MILLIS_MAX);
     pausedRefreshes.put(symbol, context.nanos() + TimeUnit.MILLISECONDS.toNanos(pauseMillis));
     context.wake(symbol);
   }
@@ -492,10 +498,6 @@ public final class QuoteInput implements ExternalInput {
     }
     int pauseMillis = (int) Math.min(failure.pauseMillis(), Limits.RETRY_QUOTE_MILLIS_MAX);
     return new Refusal(
-        ResultCode.QUOTE_UNAVAILABLE,
-        message,
-        Math.max(Limits.RETRY_QUOTE_MILLIS, pauseMillis),
-        null,
-        0);
+        ResultCode.QUOTE_UNAVAILABLE, message, Math.max(RETRY_QUOTE_MILLIS, pauseMillis), null, 0);
   }
 }

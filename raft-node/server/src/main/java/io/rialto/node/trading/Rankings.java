@@ -4,7 +4,6 @@ import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Ranking;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
@@ -24,6 +23,15 @@ import java.util.function.Supplier;
  * that viewers together take a fraction of one core. Thread-safe.
  */
 final class Rankings {
+  /** A large ranking is shared for so many times as long as it took to compute. */
+  private static final int RANKING_SHARED_TIMES = 4;
+
+  /** Rankings that are kept for their further pages; fewer if they are large. */
+  private static final int RANKINGS_KEPT_MAX = 64;
+
+  /** Long enough for the retry of the caller who asked for a large ranking. */
+  private static final long RANKING_SHARED_MILLIS_MIN = 5_000;
+
   private final Supplier<StateView> views;
 
   /** Newest first. */
@@ -92,15 +100,15 @@ final class Rankings {
         untilNanos =
             nowNanos
                 + Math.max(
-                    Limits.RANKING_SHARED_TIMES * (nowNanos - beganNanos),
-                    TimeUnit.MILLISECONDS.toNanos(Limits.RANKING_SHARED_MILLIS_MIN));
+                    RANKING_SHARED_TIMES * (nowNanos - beganNanos),
+                    TimeUnit.MILLISECONDS.toNanos(RANKING_SHARED_MILLIS_MIN));
       }
     }
   }
 
   private synchronized Ranking keep(Ranking ranking) {
     kept.addFirst(ranking);
-    while (kept.size() > Limits.RANKINGS_KEPT_MAX
+    while (kept.size() > RANKINGS_KEPT_MAX
         || kept.stream().mapToInt(Ranking::size).sum() > 2 * MachineLimits.RANKED_MAX) {
       kept.removeLast();
     }

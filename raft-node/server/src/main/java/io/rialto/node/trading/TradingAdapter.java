@@ -63,6 +63,9 @@ import org.slf4j.LoggerFactory;
 
 /** Trading at a node's port: watchers see accounts and quotes. */
 public final class TradingAdapter implements MachineAdapter {
+  /** How often the leader asks a quote proxy for its source and budget. */
+  private static final int PROXY_STATUS_MILLIS = 2_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(TradingAdapter.class);
 
   private final ReplicatedMachine machine;
@@ -109,7 +112,7 @@ public final class TradingAdapter implements MachineAdapter {
   public void start(Sequencer sequencer, ScheduledExecutorService timer) {
     calls.polls().start(timer);
     timer.scheduleWithFixedDelay(
-        () -> watchPrices(sequencer), 0, Limits.PROXY_STATUS_MILLIS, TimeUnit.MILLISECONDS);
+        () -> watchPrices(sequencer), 0, PROXY_STATUS_MILLIS, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(
         () -> refreshTriggers(sequencer),
         Limits.TRIGGER_REFRESH_MILLIS,

@@ -12,7 +12,6 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.CallRules;
 import io.rialto.node.machine.trading.DeclaredCall;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Refusal;
@@ -36,12 +35,17 @@ record TypedCalls(
     Semaphore archiveReaders,
     Rankings rankings,
     WantedPrices wanted) {
+  /**
+   * Pages of events that are read from the archive at a time; fewer than there are query threads.
+   */
+  private static final int EVENT_ARCHIVE_READERS_MAX = 1;
+
   TypedCalls(ReplicatedMachine machine, WantedPrices wanted) {
     this(
         machine,
         rulesOf(machine),
         new EventPolls(machine),
-        new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX),
+        new Semaphore(EVENT_ARCHIVE_READERS_MAX),
         new Rankings(machine::view),
         wanted);
   }

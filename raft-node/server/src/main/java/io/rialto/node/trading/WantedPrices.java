@@ -18,6 +18,12 @@ import java.util.function.Predicate;
  * and have a bound of their own. Thread-safe.
  */
 final class WantedPrices {
+  /** For how long one look at an account or the ranking keeps its symbols fresh. */
+  private static final int VALUATION_LOOK_MILLIS = 30_000;
+
+  /** Requests for held symbols in flight, and so begun in one refresh. */
+  private static final int VALUATIONS_OUTSTANDING_MAX = 4;
+
   /** The name under which the audit log has the quotes for a ranking, before storage format 8. */
   private static final String EVERYBODY = "ranking";
 
@@ -75,7 +81,7 @@ final class WantedPrices {
                     !restingNanos.containsKey(want.symbol()) && !inFlight.contains(want.symbol()))
             .sorted(Comparator.comparing(want -> !rankedNanos.containsKey(want.symbol())))
             .filter(want -> needsPrice.test(want.symbol()))
-            .limit(Limits.VALUATIONS_OUTSTANDING_MAX - inFlight.size())
+            .limit(VALUATIONS_OUTSTANDING_MAX - inFlight.size())
             .toList();
     taken.forEach(want -> inFlight.add(want.symbol()));
     if (inFlight.isEmpty()) {
@@ -121,7 +127,7 @@ final class WantedPrices {
 
   private long expire() {
     long now = nanos.getAsLong();
-    long keptNanos = TimeUnit.MILLISECONDS.toNanos(Limits.VALUATION_LOOK_MILLIS);
+    long keptNanos = TimeUnit.MILLISECONDS.toNanos(VALUATION_LOOK_MILLIS);
     wants.values().removeIf(want -> now - want.lookedNanos() > keptNanos);
     rankedNanos.values().removeIf(looked -> now - looked > keptNanos);
     restingNanos.values().removeIf(until -> until - now <= 0);

@@ -2,7 +2,6 @@ package io.rialto.node.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
 import org.junit.jupiter.api.Test;
 
 class LoginThrottleTest {
@@ -12,7 +11,7 @@ class LoginThrottleTest {
   void theTyposOfAGatewaysOtherVisitorsKeepNobodyOut() {
     for (int visitor = 0; visitor < 100; visitor++) {
       assertThat(throttle.wrong("user" + visitor, "gateway"))
-          .isLessThanOrEqualTo(Limits.WRONG_ANSWER_MILLIS_MAX);
+          .isLessThanOrEqualTo(LoginThrottle.WRONG_ANSWER_MILLIS_MAX);
       assertThat(throttle.waitMillis("user" + visitor, "gateway")).isZero();
     }
   }
@@ -21,11 +20,11 @@ class LoginThrottleTest {
   void guessesAtOneAccountWaitLongerThanTheirAnswers() {
     for (int guess = 0; guess < 20; guess++) {
       assertThat(throttle.wrong("alice", "guesser"))
-          .isLessThanOrEqualTo(Limits.WRONG_ANSWER_MILLIS_MAX);
+          .isLessThanOrEqualTo(LoginThrottle.WRONG_ANSWER_MILLIS_MAX);
     }
 
     assertThat(throttle.waitMillis("alice", "guesser"))
-        .isGreaterThan(Limits.WRONG_ANSWER_MILLIS_MAX);
+        .isGreaterThan(LoginThrottle.WRONG_ANSWER_MILLIS_MAX);
     assertThat(throttle.waitMillis("alice", "home")).isZero();
   }
 

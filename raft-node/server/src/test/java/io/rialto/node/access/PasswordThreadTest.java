@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Context;
 import io.rialto.node.ingress.auth.CallScopedHashing;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.RefusedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ class PasswordThreadTest {
       busy.join();
       CompletableFuture<byte[]> older = hashing.hash("older", SALT);
       try (Context.CancellableContext call = Context.current().withCancellation()) {
-        for (int waiting = 1; waiting < Limits.PASSWORDS_WAITING_MAX; waiting++) {
+        for (int waiting = 1; waiting < PasswordThread.PASSWORDS_WAITING_MAX; waiting++) {
           call.run(() -> hashing.hash("abandoned", SALT));
         }
         assertThatThrownBy(hashing.hash("too many", SALT)::join)

@@ -11,7 +11,6 @@ import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.store.FragileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -203,7 +202,7 @@ class ArchiveFaultMatrixTest {
       assertThat(cluster.status().getFaultsMap()).isNotEmpty();
     }
     stores.heal();
-    cluster.passLogTime(2L * Limits.ARCHIVE_PENDING_MILLIS);
+    cluster.passLogTime(2L * Archiver.ARCHIVE_PENDING_MILLIS);
     cluster.runUntil(() -> isDone.getAsBoolean() && !cluster.hasAlarm());
   }
 

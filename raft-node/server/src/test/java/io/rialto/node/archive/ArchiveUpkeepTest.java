@@ -15,7 +15,6 @@ import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +86,7 @@ class ArchiveUpkeepTest {
   @ValueSource(ints = {6, 7})
   void aMoveCompletesAndCorrectsACopyThatWasMadeByHand(int format) throws IOException {
     start(format);
-    while (cluster.deposits.size() <= Limits.ARCHIVE_CHECK_SEGMENTS) {
+    while (cluster.deposits.size() <= ArchiveScrubber.ARCHIVE_CHECK_SEGMENTS) {
       cluster.archiveADeposit();
     }
     Files.createDirectories(work.resolve("new/audit"));
@@ -173,8 +172,8 @@ class ArchiveUpkeepTest {
     start(7);
     Files.write(eventsIn("old"), new byte[(int) middle.eventsBytes()]);
     for (int segment = 0; segment < 3; segment++) {
-      cluster.passLogTime(Limits.ARCHIVE_SAMPLE_MILLIS);
-      cluster.round(Limits.ARCHIVE_SAMPLE_MILLIS);
+      cluster.passLogTime(ArchiveScrubber.ARCHIVE_SAMPLE_MILLIS);
+      cluster.round(ArchiveScrubber.ARCHIVE_SAMPLE_MILLIS);
     }
     requireMiddleMissing();
   }

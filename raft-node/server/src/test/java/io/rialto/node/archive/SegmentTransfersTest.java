@@ -22,7 +22,6 @@ import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +124,8 @@ class SegmentTransfersTest {
           method -> {
             if (method.equals(hanging)) {
               alarms.add(archive.hasAlarm());
-              nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(Limits.ARCHIVE_CALL_MILLIS + 1L));
+              nanos.addAndGet(
+                  TimeUnit.MILLISECONDS.toNanos(ArchiveStores.ARCHIVE_CALL_MILLIS + 1L));
               alarms.add(archive.hasAlarm());
             }
           };

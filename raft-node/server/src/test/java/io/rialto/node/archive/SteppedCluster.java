@@ -18,7 +18,6 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryEncoder;
@@ -196,7 +195,7 @@ final class SteppedCluster implements AutoCloseable {
   /** Enough rounds for every retry and every regular check. */
   void settle() {
     for (int round = 0; round < 5; round++) {
-      round(Limits.ARCHIVE_CHECK_MILLIS_MIN);
+      round(ArchiveScrubber.ARCHIVE_CHECK_MILLIS_MIN);
     }
   }
 

@@ -11,7 +11,6 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.raft.ratis.StoredReplica;
@@ -78,7 +77,7 @@ class RaftNodeTest {
               NotReplicatedException.class,
               refusal -> assertThat(refusal.mayStillApply()).isFalse());
 
-      String largest = "n".repeat(Limits.RATIS_ENTRY_BYTES_MAX - 16);
+      String largest = "n".repeat(RatisMachine.RATIS_ENTRY_BYTES_MAX - 16);
       assertThat(node.submit(new Entry(0, 0, largest, 3, List.of(), List.of())).term())
           .isEqualTo(term);
     }

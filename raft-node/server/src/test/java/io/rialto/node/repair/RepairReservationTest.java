@@ -3,7 +3,6 @@ package io.rialto.node.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.ReserveRepairReply;
 import io.rialto.proto.cluster.ReserveRepairRequest;
 import java.io.IOException;
@@ -48,7 +47,7 @@ class RepairReservationTest {
   @Test
   void theReservationOfANodeThatDiedExpires() {
     ask("n1");
-    nanos.set(TimeUnit.MILLISECONDS.toNanos(Limits.REPAIR_RESERVATION_MILLIS));
+    nanos.set(TimeUnit.MILLISECONDS.toNanos(RepairReservation.REPAIR_RESERVATION_MILLIS));
     assertThat(ask("n2").getReservedFor()).isEqualTo("n1");
     nanos.incrementAndGet();
     assertThat(ask("n2").getReservedFor()).isEqualTo("n2");

@@ -2,7 +2,6 @@ package io.rialto.node.backup;
 
 import io.rialto.client.cli.S3Options;
 import io.rialto.client.sdk.ClientOptions;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupContents;
@@ -36,6 +35,9 @@ import picocli.CommandLine.Spec;
 /** Takes backups of a running cluster, one or one after the other, or checks a folder. */
 @Command(name = "backup", mixinStandardHelpOptions = true, sortOptions = false)
 final class TakeCommand implements Callable<Integer> {
+  /** How long a backup service trusts a file that it has checked and that looks unchanged. */
+  private static final int BACKUP_RECHECK_HOURS = 24;
+
   private static final Logger LOG = LoggerFactory.getLogger(TakeCommand.class);
 
   /** What an administrator's log-in is handed over in; arguments are for all to see. */
@@ -171,7 +173,7 @@ final class TakeCommand implements Callable<Integer> {
       if (interval == null || outcome == Outcome.HOPELESS) {
         return good ? BackupMain.DONE : BackupMain.FAILED;
       }
-      if (!good || begun - checksNanos > TimeUnit.HOURS.toNanos(Limits.BACKUP_RECHECK_HOURS)) {
+      if (!good || begun - checksNanos > TimeUnit.HOURS.toNanos(BACKUP_RECHECK_HOURS)) {
         checks = new FileChecks();
         checksNanos = begun;
       }

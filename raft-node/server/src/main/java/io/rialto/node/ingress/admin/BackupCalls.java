@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * own.
  */
 final class BackupCalls {
+  /** Characters of a backup folder's path, and of its host's name, that a mark holds. */
+  private static final int BACKUP_FOLDER_CHARS_MAX = 1_024;
+
   private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
 
   private final NodeBackups backups;
@@ -227,7 +230,7 @@ final class BackupCalls {
   }
 
   private static String bounded(String name) {
-    return name.substring(Math.max(0, name.length() - Limits.BACKUP_FOLDER_CHARS_MAX));
+    return name.substring(Math.max(0, name.length() - BACKUP_FOLDER_CHARS_MAX));
   }
 
   /** Throws {@link NotOpenException} while the node starts or stops. */

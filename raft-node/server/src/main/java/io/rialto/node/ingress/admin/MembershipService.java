@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembershipService extends MembershipGrpc.MembershipImplBase
     implements AutoCloseable {
+  /** Addresses that are tried for one question. */
+  private static final int WAYS_TRIED_MAX = 100;
+
   private static final Logger LOG = LoggerFactory.getLogger(MembershipService.class);
 
   private final RaftNode node;
@@ -108,7 +111,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
 
   @Override
   public void tryWays(TryWaysRequest request, StreamObserver<TryWaysReply> replies) {
-    if (request.getEndpointsCount() > Limits.WAYS_TRIED_MAX) {
+    if (request.getEndpointsCount() > WAYS_TRIED_MAX) {
       refuse(replies, Status.INVALID_ARGUMENT, "too many addresses", null);
       return;
     }

@@ -2,7 +2,6 @@ package io.rialto.node.ingress.auth;
 
 import io.rialto.node.access.Hashing;
 import io.rialto.node.ingress.policy.CallSlots;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
@@ -11,9 +10,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Keeps one address from filling the queue of passwords that wait to be hashed. Thread-safe. */
 public final class FairHashing implements Hashing {
+  /** Passwords from one address that may wait to be hashed or compared. */
+  private static final int PASSWORDS_PER_ADDRESS_MAX = 8;
+
   private final Hashing hashing;
-  private final CallSlots slots =
-      new CallSlots(Integer.MAX_VALUE, Limits.PASSWORDS_PER_ADDRESS_MAX);
+  private final CallSlots slots = new CallSlots(Integer.MAX_VALUE, PASSWORDS_PER_ADDRESS_MAX);
 
   public FairHashing(Hashing hashing) {
     this.hashing = hashing;

@@ -2,7 +2,6 @@ package io.rialto.node.ingress.auth;
 
 import io.rialto.node.access.Token;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
@@ -26,6 +25,15 @@ import java.util.function.Consumer;
  */
 public final class LoginActivityRecorder {
 
+  /** Log-ins refused within so long make one line in the list of such events. */
+  private static final int LOG_INS_REFUSED_MILLIS = 1_000;
+
+  /**
+   * Uses of log-ins on their way into the log, and names in one such second; others are not told
+   * apart.
+   */
+  private static final int ACCESS_NOTES_MAX = 256;
+
   private final Sequencer sequencer;
 
   // Both guarded by this.
@@ -40,7 +48,7 @@ public final class LoginActivityRecorder {
   void used(Token token) {
     String secret = token.secretHash();
     synchronized (this) {
-      if (!sequencer.leading() || used.size() >= Limits.ACCESS_NOTES_MAX || !used.add(secret)) {
+      if (!sequencer.leading() || used.size() >= ACCESS_NOTES_MAX || !used.add(secret)) {
         return;
       }
     }
@@ -59,10 +67,10 @@ public final class LoginActivityRecorder {
    */
   synchronized void refused(String user) {
     if (refused.isEmpty()) {
-      CompletableFuture.delayedExecutor(Limits.LOG_INS_REFUSED_MILLIS, TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(LOG_INS_REFUSED_MILLIS, TimeUnit.MILLISECONDS)
           .execute(this::noteRefused);
     }
-    boolean hasRoom = refused.size() < Limits.ACCESS_NOTES_MAX || refused.containsKey(user);
+    boolean hasRoom = refused.size() < ACCESS_NOTES_MAX || refused.containsKey(user);
     refused.merge(hasRoom ? user : "", 1L, Long::sum);
   }
 

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.ingress.peers.NodeConnections;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.proto.cluster.PasswordHash;
 import io.rialto.proto.cluster.PasswordRequest;
@@ -19,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * ever. What no other does in time is done here. Thread-safe.
  */
 public final class RemotePasswordHashing implements Hashing {
+
+  /** How long another node may take to hash a password; then it is done here. */
+  private static final int HASH_ELSEWHERE_MILLIS_MAX = 2_000;
 
   private final Leaders leaders;
   private final NodeConnections connections;
@@ -50,7 +52,7 @@ public final class RemotePasswordHashing implements Hashing {
             .build();
     CompletableFuture<byte[]> asked = new CompletableFuture<>();
     PeersGrpc.newStub(connections.peer(other))
-        .withDeadlineAfter(Limits.HASH_ELSEWHERE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .withDeadlineAfter(HASH_ELSEWHERE_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .hashPassword(request, new Asked(asked));
     return asked;
   }

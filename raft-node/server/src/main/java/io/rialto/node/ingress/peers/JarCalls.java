@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /** Asks the other members about their jars, over their public ports. Thread-safe. */
 public final class JarCalls implements JarPeers {
+  /** How long it may take to fetch the jar that took over at a halting entry. */
+  private static final long JAR_FETCH_MILLIS_MAX = 60_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(JarCalls.class);
 
   private final String clusterId;
@@ -62,7 +65,7 @@ public final class JarCalls implements JarPeers {
     try (ByteString.Output jar = ByteString.newOutput()) {
       var parts =
           PeersGrpc.newBlockingStub(channel(member))
-              .withDeadlineAfter(Limits.JAR_FETCH_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(JAR_FETCH_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .fetchTakeover(JarTakeover.newBuilder().setLogIndex(logIndex).build());
       while (parts.hasNext()) {
         parts.next().getContent().writeTo(jar);

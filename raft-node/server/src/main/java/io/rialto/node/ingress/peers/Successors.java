@@ -1,7 +1,6 @@
 package io.rialto.node.ingress.peers;
 
 import io.grpc.Status;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
@@ -18,6 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /** Chooses who leads after a leader that is being stopped. */
 public final class Successors {
+  /** How long a leader that is being stopped waits for its followers to say how far they are. */
+  private static final int SUCCESSOR_ANSWER_MILLIS_MAX = 500;
+
   private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
 
   private final NodeConnections connections;
@@ -28,7 +30,7 @@ public final class Successors {
 
   /**
    * The voter that has applied most, of those that answer now; a sick one only if all are. Blocks
-   * for {@link Limits#SUCCESSOR_ANSWER_MILLIS_MAX} at most.
+   * for {@link #SUCCESSOR_ANSWER_MILLIS_MAX} at most.
    *
    * @param others the voters but this node
    * @return empty if those that answer are no quorum, as when a whole cluster is stopped
@@ -66,7 +68,7 @@ public final class Successors {
 
   private Future<ClockReading> ask(String id) {
     return PeersGrpc.newFutureStub(connections.peer(id))
-        .withDeadlineAfter(Limits.SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .withDeadlineAfter(SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .readClock(ClockRequest.getDefaultInstance());
   }
 }

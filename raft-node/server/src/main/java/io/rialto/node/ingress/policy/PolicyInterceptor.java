@@ -14,7 +14,6 @@ import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.policy.Policy.Audience;
 import io.rialto.node.ingress.policy.Policy.Route;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.ops.QuorumProbe;
 import io.rialto.node.ops.Transport;
@@ -32,6 +31,12 @@ import java.util.Optional;
  * authentication was disabled.
  */
 public final class PolicyInterceptor implements ServerInterceptor {
+  /** Command streams of callers without rights that stay open to have each command refused. */
+  static final int REFUSED_STREAMS_MAX = 64;
+
+  /** Quorum probes that a node serves for callers with neither a login nor a node's certificate. */
+  private static final int QUORUM_PROBES_PER_SECOND_MAX = 1;
+
   private final Authentication authentication;
   private final Forwarding forwarding;
   private final Leaders leaders;
@@ -39,10 +44,8 @@ public final class PolicyInterceptor implements ServerInterceptor {
   private final Rights rights;
   private final Refusals refusals;
   private final Map<String, CallSlots> slots = new HashMap<>();
-  private final RateLimiter strangersProbes =
-      RateLimiter.create(Limits.QUORUM_PROBES_PER_SECOND_MAX);
-  private final CallSlots refusedStreams =
-      new CallSlots(Limits.REFUSED_STREAMS_MAX, Limits.REFUSED_STREAMS_MAX);
+  private final RateLimiter strangersProbes = RateLimiter.create(QUORUM_PROBES_PER_SECOND_MAX);
+  private final CallSlots refusedStreams = new CallSlots(REFUSED_STREAMS_MAX, REFUSED_STREAMS_MAX);
 
   public PolicyInterceptor(
       Authentication authentication,

@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * gets no further thread while it runs. Thread-safe.
  */
 public final class QueryThreads implements AutoCloseable {
+  /** So many threads of slow queries are replaced. */
+  private static final int SLOW_QUERIES_MAX = 32;
+
   private static final long LOOK_MILLIS = 100;
 
   private final LongSupplier nanos;
@@ -32,7 +35,7 @@ public final class QueryThreads implements AutoCloseable {
   private final ThreadPoolExecutor pool =
       new ThreadPoolExecutor(
           Limits.READ_THREADS,
-          Limits.READ_THREADS + Limits.SLOW_QUERIES_MAX,
+          Limits.READ_THREADS + SLOW_QUERIES_MAX,
           30,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(Limits.READS_WAITING_MAX),
@@ -59,7 +62,7 @@ public final class QueryThreads implements AutoCloseable {
 
   private void look() {
     long slow = running.stream().filter(query -> query.ranFor(Limits.QUERY_SLOW_MILLIS)).count();
-    pool.setCorePoolSize(Limits.READ_THREADS + (int) Math.min(slow, Limits.SLOW_QUERIES_MAX));
+    pool.setCorePoolSize(Limits.READ_THREADS + (int) Math.min(slow, SLOW_QUERIES_MAX));
     running.stream().filter(query -> query.ranFor(query.limitMillis)).forEach(Query::giveUp);
   }
 

@@ -33,6 +33,9 @@ import java.util.stream.Collectors;
  * too often is harmless. Thread-safe.
  */
 final class WaitingQueries {
+  /** Woken queries that run or are queued at one time, so that other queries find room. */
+  static final int QUERIES_WOKEN_MAX = 16;
+
   /** The result of one run, and the key prefixes that it waits for. */
   record Run(QueryReply reply, List<String> awaited) {}
 
@@ -159,7 +162,7 @@ final class WaitingQueries {
   }
 
   private synchronized Query takeWoken() {
-    if (woken.isEmpty() || running == Limits.QUERIES_WOKEN_MAX) {
+    if (woken.isEmpty() || running == QUERIES_WOKEN_MAX) {
       return null;
     }
     Query query = woken.iterator().next();

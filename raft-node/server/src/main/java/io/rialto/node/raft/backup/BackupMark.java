@@ -1,6 +1,5 @@
 package io.rialto.node.raft.backup;
 
-import io.rialto.node.ops.Limits;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +18,12 @@ public record BackupMark(
     long timeMillis,
     long everyMillis,
     long previousMillis) {
+  /** How long log is kept for a folder that has had one backup, without a schedule. */
+  static final int BACKUP_TRIAL_DAYS = 8;
+
+  /** The same for a folder that has had several. */
+  private static final int BACKUP_UNSCHEDULED_DAYS = 35;
+
   static final BackupMark NONE = new BackupMark("", "", 0, 0, 0, 0);
 
   BackupMark every(long millis) {
@@ -36,7 +41,7 @@ public record BackupMark(
 
   /** A schedule never expires: that its backups have stopped is an alarm. */
   boolean hasExpired(long nowMillis) {
-    int days = isTrial() ? Limits.BACKUP_TRIAL_DAYS : Limits.BACKUP_UNSCHEDULED_DAYS;
+    int days = isTrial() ? BACKUP_TRIAL_DAYS : BACKUP_UNSCHEDULED_DAYS;
     return !isScheduled() && nowMillis - timeMillis > TimeUnit.DAYS.toMillis(days);
   }
 

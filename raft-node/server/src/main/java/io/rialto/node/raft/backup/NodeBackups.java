@@ -1,7 +1,6 @@
 package io.rialto.node.raft.backup;
 
 import io.rialto.node.ops.DamageRecord;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.snapshot.SnapshotScheduler;
@@ -18,6 +17,12 @@ import org.slf4j.LoggerFactory;
 
 /** What a node gives to backups, and what it knows of them. Thread-safe. */
 public final class NodeBackups {
+  /** How long a backup waits for a node that lags, and as long for its disk. */
+  private static final int BACKUP_WAIT_MILLIS_MAX = 10_000;
+
+  /** An alarm about backups is repeated in the log after so long. */
+  private static final int BACKUP_ALARM_MILLIS = 10 * 60_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeBackups.class);
   private static final long FLUSH_LOOK_MILLIS = 10;
 
@@ -75,7 +80,7 @@ public final class NodeBackups {
 
   private void awaitApplied(long index) throws IOException, InterruptedException {
     try {
-      host.applied().whenReached(index).get(Limits.BACKUP_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      host.applied().whenReached(index).get(BACKUP_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("this node lags: it has not applied entry " + index + " yet", e);
     }
@@ -83,8 +88,7 @@ public final class NodeBackups {
 
   /** A leader can have applied what so far is on the disks of others alone. */
   private void awaitOnDisk(long index) throws IOException, InterruptedException {
-    long deadline =
-        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.BACKUP_WAIT_MILLIS_MAX);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKUP_WAIT_MILLIS_MAX);
     while (flushed.index() < index) {
       if (System.nanoTime() > deadline) {
         throw new IOException("the disk is too slow: entry " + index + " is not on it yet");
@@ -145,7 +149,7 @@ public final class NodeBackups {
       return;
     }
     long sinceMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - loggedNanos);
-    if (alarm != null && (!alarm.equals(logged) || sinceMillis >= Limits.BACKUP_ALARM_MILLIS)) {
+    if (alarm != null && (!alarm.equals(logged) || sinceMillis >= BACKUP_ALARM_MILLIS)) {
       LOG.warn("{}", alarm);
       loggedNanos = System.nanoTime();
     }

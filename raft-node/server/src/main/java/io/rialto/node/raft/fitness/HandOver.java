@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * this node hangs while it stores the new term. Called by one thread, about once a second.
  */
 final class HandOver {
+  /** The first pause between a sick leader's attempts to hand over; it then doubles. */
+  private static final long HAND_OVER_BACKOFF_MILLIS_MIN = 5_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
   private final Peers peers;
@@ -49,7 +52,7 @@ final class HandOver {
    */
   void toFitPeer(String reason, long nowNanos) {
     if (backoffMillis == 0) {
-      backoffMillis = Limits.HAND_OVER_BACKOFF_MILLIS_MIN;
+      backoffMillis = HAND_OVER_BACKOFF_MILLIS_MIN;
       dueNanos = nowNanos;
     }
     Stream<String> fit =

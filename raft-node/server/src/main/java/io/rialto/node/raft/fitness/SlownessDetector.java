@@ -43,6 +43,15 @@ import java.util.stream.Stream;
  * <p>Called by one thread.
  */
 final class SlownessDetector {
+  /**
+   * A node's CPU is not judged for this long after its start, while the JIT compilers compete for
+   * it.
+   */
+  static final int SLOW_WARM_UP_SECONDS = 30;
+
+  /** A disk that completes no pending log write for this long hangs. */
+  private static final int DISK_HUNG_SECONDS = 5;
+
   private static final long MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(Limits.SLOW_MILLIS_MIN);
 
   private final Deque<Sample> samples = new ArrayDeque<>();
@@ -108,7 +117,7 @@ final class SlownessDetector {
             .toList();
     // A thread that returns from an fsync waits for a CPU too, which is not the disk's fault.
     disk.update(ofQuorum(speeds.stream().mapToLong(Speed::getFsyncMicros), quorum), cpuWait.high());
-    if (seconds > Limits.SLOW_WARM_UP_SECONDS) {
+    if (seconds > SLOW_WARM_UP_SECONDS) {
       Stream<Speed> stronger =
           speeds.stream().filter(peer -> peer.getCapacityMillicores() >= 2 * capacityMillicores);
       cpu.update(ofQuorum(stronger.mapToLong(Speed::getCpuWaitMicros), quorum), 0);
@@ -150,7 +159,7 @@ final class SlownessDetector {
   }
 
   Optional<Problem> problem() {
-    if (blockedSeconds >= Limits.DISK_HUNG_SECONDS) {
+    if (blockedSeconds >= DISK_HUNG_SECONDS) {
       return Optional.of(
           new Problem(Cause.SLOW_DISK, "a log write has hung for " + blockedSeconds + " s"));
     }

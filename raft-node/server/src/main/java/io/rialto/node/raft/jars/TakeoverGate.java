@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
@@ -45,6 +44,12 @@ import org.slf4j.LoggerFactory;
  * <p>The apply thread calls {@link #admit} and {@link #applied}; any thread may ask.
  */
 public final class TakeoverGate {
+  /** How often a node that waits at a halting entry asks the other members. */
+  private static final long TAKEOVER_LOOK_MILLIS = 100;
+
+  /** How long a node that starts with another jar waits to hear of a halt from every member. */
+  static final long TAKEOVER_START_MILLIS_MAX = 30_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(TakeoverGate.class);
   private static final String INFORMED = DataFile.TAKEOVERS_INFORMED.fileName();
 
@@ -113,7 +118,7 @@ public final class TakeoverGate {
         waits = null;
         return Optional.empty();
       }
-      TimeUnit.MILLISECONDS.sleep(Limits.TAKEOVER_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(TAKEOVER_LOOK_MILLIS);
     }
     waits = null;
     progress.begin(index);
@@ -193,8 +198,7 @@ public final class TakeoverGate {
   private boolean isWorthWaitingFor(Set<Member> answered) {
     return !answered.containsAll(firstOthers)
         && !answered.containsAll(membership.others())
-        && clock.nanos() - startedNanos
-            < TimeUnit.MILLISECONDS.toNanos(Limits.TAKEOVER_START_MILLIS_MAX);
+        && clock.nanos() - startedNanos < TimeUnit.MILLISECONDS.toNanos(TAKEOVER_START_MILLIS_MAX);
   }
 
   private Map<Member, JarReport> ask(Set<Member> others) throws InterruptedException {

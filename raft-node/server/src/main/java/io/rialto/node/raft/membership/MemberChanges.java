@@ -1,6 +1,5 @@
 package io.rialto.node.raft.membership;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.EngineOrders;
@@ -28,6 +27,12 @@ import org.slf4j.LoggerFactory;
  * another has left off.
  */
 public final class MemberChanges {
+  /** Committed entries that a listener may not have applied yet when it gets a vote. */
+  private static final int LISTENER_LAG_ENTRIES_MAX = 500;
+
+  /** A listener that has not asked the leader for a vote for so long is let go. */
+  static final int LISTENER_SILENT_MILLIS_MAX = 20_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
 
   private final RaftServer server;
@@ -145,8 +150,7 @@ public final class MemberChanges {
    */
   private static boolean hasCaughtUp(long appliedIndex, RaftServer.Division engine) {
     return appliedIndex >= engine.getRaftConf().getLogEntryIndex()
-        && appliedIndex
-            >= engine.getRaftLog().getLastCommittedIndex() - Limits.LISTENER_LAG_ENTRIES_MAX;
+        && appliedIndex >= engine.getRaftLog().getLastCommittedIndex() - LISTENER_LAG_ENTRIES_MAX;
   }
 
   private CompletableFuture<Void> letListen(Member newcomer, RaftConfiguration now) {
@@ -231,8 +235,7 @@ public final class MemberChanges {
     RaftConfiguration now = engine.getRaftConf();
     if (!engine.getInfo().isLeader() || listeners(now).isEmpty()) {
       askedNanos = nowNanos;
-    } else if (nowNanos - askedNanos
-        > TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX)) {
+    } else if (nowNanos - askedNanos > TimeUnit.MILLISECONDS.toNanos(LISTENER_SILENT_MILLIS_MAX)) {
       LOG.warn("removing unresponsive learner {}", listeners(now).get(0).getId());
       dropListener(now)
           .exceptionally(

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.membership;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ratis.RoleReport;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +22,9 @@ import org.apache.ratis.server.RaftServer;
  * not. Used once.
  */
 final class QuorumCheck {
+  /** Before a member is removed, the others have this long to answer the leader. */
+  private static final int QUORUM_CHECK_MILLIS_MAX = 2_000;
+
   private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
   private final RaftServer.Division leader;
@@ -56,7 +58,7 @@ final class QuorumCheck {
       return refused(leaving + " is the only member. Add another one first");
     }
     long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
-    boolean isOverdue = waitedMillis >= Limits.QUORUM_CHECK_MILLIS_MAX;
+    boolean isOverdue = waitedMillis >= QUORUM_CHECK_MILLIS_MAX;
     Set<RaftPeerId> up = answeredWithin(waitedMillis);
     long answering = left.stream().filter(up::contains).count();
     boolean isLeavingUp = up.size() > answering;

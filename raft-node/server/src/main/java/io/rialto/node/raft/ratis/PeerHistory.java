@@ -1,6 +1,5 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.PeerLink;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +9,9 @@ import java.util.concurrent.TimeUnit;
  * in a row, because one may be this node's own pause. Thread-safe.
  */
 final class PeerHistory {
+  /** How much later than this node a peer may start before the log calls it unreachable. */
+  private static final long PEER_START_MILLIS_MAX = 20_000;
+
   private final PeerLink.Builder link;
   private final long startNanos;
   private boolean hasFailed;
@@ -42,8 +44,7 @@ final class PeerHistory {
     link.setReached(false).setError(isLost ? error : "");
     boolean mayBeStarting =
         !wasEverReached
-            && TimeUnit.NANOSECONDS.toMillis(beganNanos - startNanos)
-                < Limits.PEER_START_MILLIS_MAX;
+            && TimeUnit.NANOSECONDS.toMillis(beganNanos - startNanos) < PEER_START_MILLIS_MAX;
     if (!isLost || mayBeStarting || isLossLogged) {
       return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.proto.cluster.PeerLink;
@@ -28,6 +27,12 @@ import org.slf4j.LoggerFactory;
  * that one that hangs delays no other's check. Thread-safe.
  */
 public final class PeerMonitor implements AutoCloseable {
+  /** The pause between a voter's checks of another voter's Raft port. */
+  private static final long PEER_CHECK_MILLIS = 2_000;
+
+  /** The same after a failure. */
+  private static final long PEER_CHECK_AGAIN_MILLIS = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
 
   private final RaftGroupMemberId self;
@@ -90,7 +95,7 @@ public final class PeerMonitor implements AutoCloseable {
           history.reached().ifPresent(LOG::info);
         }
         TimeUnit.MILLISECONDS.sleep(
-            error.isPresent() ? Limits.PEER_CHECK_AGAIN_MILLIS : Limits.PEER_CHECK_MILLIS);
+            error.isPresent() ? PEER_CHECK_AGAIN_MILLIS : PEER_CHECK_MILLIS);
       }
     } catch (InterruptedException stopped) {
       LOG.debug("the checks of {} end", target.id(), stopped);

@@ -38,6 +38,9 @@ import org.apache.ratis.util.ProtoUtils;
  * the refusal. For one thread.
  */
 final class PeerProbe implements AutoCloseable {
+  /** Checks on one connection, before a new one has to succeed. */
+  private static final int PEER_CHECKS_PER_CONNECTION_MAX = 30;
+
   private static final Pattern NO_SUCH_GROUP = Pattern.compile("(\\S+): group-\\w+ not found\\.");
 
   private final RaftGroupMemberId self;
@@ -72,7 +75,7 @@ final class PeerProbe implements AutoCloseable {
     }
     // An open connection outlives a new firewall rule or an expired certificate, but an election
     // may need a new one. After a failure, a new channel has no backoff to wait for.
-    if (error.isPresent() || ++checks >= Limits.PEER_CHECKS_PER_CONNECTION_MAX) {
+    if (error.isPresent() || ++checks >= PEER_CHECKS_PER_CONNECTION_MAX) {
       close();
     }
     return error.map(

@@ -19,7 +19,6 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
@@ -197,7 +196,7 @@ class PolicyInterceptorTest {
   void onlyAFewStreamsWithoutALoginStayOpen() {
     Channel line = connect();
     List<TestStream> streams =
-        IntStream.rangeClosed(0, Limits.REFUSED_STREAMS_MAX)
+        IntStream.rangeClosed(0, PolicyInterceptor.REFUSED_STREAMS_MAX)
             .mapToObj(i -> new TestStream(line, 1))
             .toList();
 

@@ -69,7 +69,7 @@ class WaitingQueriesTest {
     apply(Table.META, "b");
 
     while (!runs.isEmpty()) {
-      assertThat(runs).hasSizeLessThanOrEqualTo(Limits.QUERIES_WOKEN_MAX);
+      assertThat(runs).hasSizeLessThanOrEqualTo(WaitingQueries.QUERIES_WOKEN_MAX);
       runs.remove().complete(run());
     }
     assertThat(replies).allMatch(CompletableFuture::isDone);

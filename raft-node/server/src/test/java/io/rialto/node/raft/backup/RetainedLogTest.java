@@ -144,7 +144,7 @@ class RetainedLogTest {
     engineDeletesAllBut("log_inprogress_50");
     assertThat(log.holding(6)).isPresent();
 
-    nowMillis = (24L * Limits.BACKUP_TRIAL_DAYS + 1) * HOUR_MILLIS;
+    nowMillis = (24L * BackupMark.BACKUP_TRIAL_DAYS + 1) * HOUR_MILLIS;
     log.keep(50);
 
     assertThat(log.bytes()).isZero();

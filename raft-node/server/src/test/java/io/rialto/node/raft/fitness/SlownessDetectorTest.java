@@ -2,7 +2,6 @@ package io.rialto.node.raft.fitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.ClockReading;
 import java.util.HashSet;
 import java.util.List;
@@ -122,7 +121,7 @@ class SlownessDetectorTest {
   }
 
   private void warmUp() {
-    assertThat(run(Limits.SLOW_WARM_UP_SECONDS, WELL, WELL, WELL)).isEmpty();
+    assertThat(run(SlownessDetector.SLOW_WARM_UP_SECONDS, WELL, WELL, WELL)).isEmpty();
   }
 
   /** Returns every node and cause that was reported meanwhile. */

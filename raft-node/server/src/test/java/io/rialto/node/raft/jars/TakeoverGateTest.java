@@ -14,7 +14,6 @@ import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Edition;
@@ -116,7 +115,7 @@ class TakeoverGateTest {
     restartAll(FIXED);
     stop("n1");
 
-    clock.skip(Limits.TAKEOVER_START_MILLIS_MAX);
+    clock.skip(TakeoverGate.TAKEOVER_START_MILLIS_MAX);
 
     assertThat(jarAt("n2")).isEqualTo(FIRST.digest());
   }

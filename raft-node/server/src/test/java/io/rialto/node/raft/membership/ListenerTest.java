@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.RaftNode;
@@ -189,7 +188,9 @@ class ListenerTest {
     long before = leader.machine().lastLogIndex();
     leader
         .members()
-        .look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX));
+        .look(
+            System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(MemberChanges.LISTENER_SILENT_MILLIS_MAX));
     // A change is two entries.
     await()
         .atMost(InProcessCluster.PATIENCE)
