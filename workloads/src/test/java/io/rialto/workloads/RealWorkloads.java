@@ -4,21 +4,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** The real workload files, which lie beside a checkout, not in it. */
+/** The real workload files, which are not in the repository: {@code -Drialto.workloads=DIR}. */
 final class RealWorkloads {
 
   private RealWorkloads() {}
 
   /** The file of that many users; the test that asks is skipped where it is missing. */
   static Path users(int count) {
-    Path file = repository().resolveSibling("shared/workloads/" + count + "user.txt");
+    String directory = System.getProperty("rialto.workloads", "");
+    String name = count + "user.txt";
+    Path file = Path.of(directory, name);
     Assumptions.assumeTrue(
-        Files.isReadable(file), () -> "skipped: the real workload file " + file + " is not here");
+        !directory.isEmpty() && Files.isReadable(file),
+        () -> "skipped: needs -Drialto.workloads=DIR, an absolute path, with the file " + name);
     return file;
-  }
-
-  /** The checkout's root: the module's tests run in the module's folder. */
-  private static Path repository() {
-    return Path.of("").toAbsolutePath().getParent();
   }
 }

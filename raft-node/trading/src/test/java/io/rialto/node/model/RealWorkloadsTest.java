@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The real workload files, straight through machine and model: both agree on every answer, event
  * and account, and money is conserved. The files are no part of the project: {@code
- * -Drialto.workloads=DIR}, else {@code ../shared/workloads} beside the checkout; a test whose file
- * is absent is skipped.
+ * -Drialto.workloads=DIR} names their directory, by its absolute path. A test whose file is absent
+ * is skipped.
  */
 @Tag("P3")
 @Tag("P5")
@@ -62,8 +62,11 @@ class RealWorkloadsTest {
 
   /** Runs the file and returns its malformed lines. */
   private static List<String> agreed(String name, int linesMax) {
-    Path file = directory().resolve(name);
-    assumeTrue(Files.exists(file), () -> "skipped: there is no " + file);
+    String directory = System.getProperty("rialto.workloads", "");
+    Path file = Path.of(directory, name);
+    assumeTrue(
+        !directory.isEmpty() && Files.exists(file),
+        () -> "skipped: needs -Drialto.workloads=DIR, an absolute path, with the file " + name);
     WorkloadLines lines = WorkloadLines.read(file, linesMax);
     Run run = new Run();
     int from = 0;
@@ -75,18 +78,6 @@ class RealWorkloadsTest {
     }
     run.finish(lines.commands().size());
     return lines.malformed();
-  }
-
-  private static Path directory() {
-    String given = System.getProperty("rialto.workloads");
-    if (given != null) {
-      return Path.of(given);
-    }
-    Path root = Path.of("").toAbsolutePath();
-    while (!Files.exists(root.resolve("mvnw")) && root.getParent() != null) {
-      root = root.getParent();
-    }
-    return root.resolveSibling("shared").resolve("workloads");
   }
 
   /**

@@ -338,15 +338,14 @@ class AuditDumpTest {
     return xml.lines().filter(line -> line.startsWith("  <")).toList();
   }
 
-  /** Against the project's schema, and the course's where that is at hand. */
+  /** Against the project's schema, and the course's if {@code -Drialto.workloads=DIR} has it. */
   private static void validate(String xml) throws Exception {
-    List<Path> schemas =
-        Stream.of("docs/reference/audit-log.xsd", "../shared/workloads/logfile.xsd")
-            .map(path -> root().resolve(path))
-            .filter(Files::exists)
-            .toList();
-    assertThat(schemas).isNotEmpty();
-    for (Path schema : schemas) {
+    Stream<Path> ofCourse =
+        Stream.ofNullable(System.getProperty("rialto.workloads"))
+            .map(directory -> Path.of(directory, "logfile.xsd"))
+            .filter(Files::exists);
+    Path own = root().resolve("docs/reference/audit-log.xsd");
+    for (Path schema : Stream.concat(Stream.of(own), ofCourse).toList()) {
       SchemaFactory.newInstance(XMLConstants.W3C_XML_SCHEMA_NS_URI)
           .newSchema(schema.toFile())
           .newValidator()
