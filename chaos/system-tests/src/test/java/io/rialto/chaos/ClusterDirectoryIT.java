@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cluster directories that are copied and moved, with real processes. */
 @Tag("full")
-@Tag("extended")
+@Tag("suite-cluster")
 class ClusterDirectoryIT {
   private LinkedCheckout checkout;
   private InProcessCli cli;

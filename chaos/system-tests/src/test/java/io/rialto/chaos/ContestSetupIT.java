@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code cluster up --contest}, from its first start to a restore. */
 @Tag("full")
-@Tag("extended")
+@Tag("suite-console")
 class ContestSetupIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String LINK = "https://contest.test/#join=";

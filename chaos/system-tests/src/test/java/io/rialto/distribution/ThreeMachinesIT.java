@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the page "Three machines" says, word for word but for the addresses. */
 @Tag("full")
-@Tag("extended")
+@Tag("suite-packages")
 class ThreeMachinesIT {
   private static final Path PAGE = Path.of("../../docs/operating/three-machines.md");
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * The cluster has committed a removal, but the command died before it wrote {@code cluster.json}.
  */
 @Tag("full")
-@Tag("extended")
+@Tag("suite-cluster")
 class InterruptedRemovalIT {
 
   @Test
