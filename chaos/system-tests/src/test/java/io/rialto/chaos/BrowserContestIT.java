@@ -82,7 +82,6 @@ class BrowserContestIT {
   private String organize(LinkedCheckout checkout, ImitatedMarket market)
       throws IOException, InterruptedException {
     checkout.setVariable("FINNHUB_API_KEY", "k3y0fTheImitation");
-    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "9");
     String said =
         checkout.ok(
             "rialto",

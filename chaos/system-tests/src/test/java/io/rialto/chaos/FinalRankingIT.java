@@ -78,7 +78,6 @@ class FinalRankingIT {
   @Test
   @Tag("suite-clients")
   void aSmallClassEndsWithTheRightRankingAndKeepsItsCorrection() throws Exception {
-    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "9");
     organize(4, 1_200, 3);
     set(SetRulesRequest.newBuilder().setPriceIntervalMillis(2_000));
     buy();

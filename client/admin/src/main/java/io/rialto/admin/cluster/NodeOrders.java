@@ -28,8 +28,6 @@ public final class NodeOrders implements AutoCloseable {
   /** A leader of an earlier release does not know the call that switches symbols. */
   private static final int SYMBOLS_FORMAT = 6;
 
-  private static final int DEVELOPMENT_FORMAT = 9;
-
   private static final Duration SCRUB_MAX = Duration.ofDays(1);
 
   private final ClusterFile cluster;
@@ -192,9 +190,7 @@ public final class NodeOrders implements AutoCloseable {
       throw new ClusterException(
           "the rows stay as they are: give "
               + String.join(", ", old)
-              + " the new version first"
-              + (newest == DEVELOPMENT_FORMAT ? ", with RIALTO_DEVELOPMENT_FORMAT=" + newest : "")
-              + " (docs/operating/upgrade.md)");
+              + " the new version first (docs/operating/upgrade.md)");
     }
   }
 

@@ -25,7 +25,8 @@ record RankingCorrection(
   private static final Reply DONE = Reply.getDefaultInstance();
   private static final String NEEDS_UPGRADE =
       "--accept, --leave-out, --put-back and a new price in a stored ranking need storage format"
-          + " 9, which the cluster does not have; see docs/operating/upgrade.md";
+          + " 9, which the cluster does not have: upgrade all nodes, then run ./rialto cluster"
+          + " upgrade (docs/operating/upgrade.md)";
 
   /** Returns the final ranking with the change in it, or the first failure. */
   CallResult<RankingPage> apply(CorrectRankingRequest request) {

@@ -1,6 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.hosting.TargetFormat;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -92,7 +92,7 @@ public final class Lives {
       upgraded.complete(0L);
     } else {
       due |= !Feature.INCARNATIONS.isIn(rowForm);
-      isFormatDue |= rowForm < TargetFormat.of(rowForm);
+      isFormatDue |= rowForm < Chassis.NEWEST_FORM;
       isMarkDue = true;
       if (!isSendingJar()) {
         upload = newerJar.map(JarUpload::new).orElse(null);
@@ -118,7 +118,7 @@ public final class Lives {
     }
     if (isFormatDue) {
       isFormatDue = false;
-      rowForm = TargetFormat.of(rowForm);
+      rowForm = Chassis.NEWEST_FORM;
       entry.raiseFormat(rowForm);
     }
     entry.forFormat(rowForm);
@@ -175,9 +175,7 @@ public final class Lives {
   }
 
   private boolean isUpToDate() {
-    return appliedRowForm == TargetFormat.of(appliedRowForm)
-        && newerMark.isEmpty()
-        && newerJar.isEmpty();
+    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty() && newerJar.isEmpty();
   }
 
   private List<CompletableFuture<Long>> takeUpgrades() {

@@ -5,7 +5,6 @@ import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
@@ -136,9 +135,7 @@ record TypedCalls(
               call.getType()
                   + " needs storage format "
                   + feature.firstFormat()
-                  + (feature.isIn(Chassis.NEWEST_FORM)
-                      ? ": run `rialto cluster upgrade`"
-                      : ": it is in development, see docs/operating/upgrade.md"));
+                  + ": run `rialto cluster upgrade`");
     } catch (NotOpenException installing) {
       return Refusal.unavailable(installing.getMessage());
     }

@@ -9,9 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -27,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,8 +49,8 @@ class ClusterLifeTest {
     assertThat(opened.getSession())
         .isBetween(ClusterLife.FIRST_SESSION_MIN, ClusterLife.FIRST_SESSION_MAX);
     assertThat(read(0).getClusterLife()).isEqualTo(opened.getClusterLife());
-    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 5);
-    assertThat(rowForm()).isEqualTo(8);
+    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 6);
+    assertThat(rowForm()).isEqualTo(9);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(1);
   }
 
@@ -99,7 +96,7 @@ class ClusterLifeTest {
     node.machine.elect("n1", true);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(2);
-    assertThat(rowForm()).isEqualTo(8);
+    assertThat(rowForm()).isEqualTo(9);
   }
 
   @Test
@@ -116,7 +113,7 @@ class ClusterLifeTest {
     long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(8);
+    assertThat(rowForm()).isEqualTo(9);
     assertThat(open().getSession()).isGreaterThanOrEqualTo(ClusterLife.FIRST_SESSION_MIN);
     assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
@@ -136,14 +133,14 @@ class ClusterLifeTest {
     long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(8);
+    assertThat(rowForm()).isEqualTo(9);
     stream.send(2, 0, add("alice", 5));
     assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.OK);
     assertThat(read(0).getClusterLife()).isEqualTo(life);
     assertThat(node.machine.log())
         .filteredOn(entry -> entry.getRowForm() > 0)
         .singleElement()
-        .matches(entry -> entry.getFormatVersion() == 5 && !entry.hasLife());
+        .matches(entry -> entry.getFormatVersion() == 6 && !entry.hasLife());
     assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
 
@@ -179,14 +176,14 @@ class ClusterLifeTest {
 
     assertThat(node.ingress.upgradeRows().join()).isPositive();
 
-    assertThat(rowForm()).isEqualTo(8);
+    assertThat(rowForm()).isEqualTo(9);
     stream.send(1, 0, add("alice", 5));
     assertThat(stream.reply(1).getCode()).isEqualTo(ResultCode.OK);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
   }
 
   @ParameterizedTest
-  @CsvSource({"7, 3, does not support storage format 8", "8, 9999, n2 has revision 9999"})
+  @CsvSource({"8, 3, does not support storage format 9", "9, 9999, n2 has revision 9999"})
   void anUpgradeIsRefusedBesideAnotherFormatOrRevision(int format, int revision, String reason) {
     try (PeerClock peer = new PeerClock()) {
       peer.supports(format, revision);
@@ -200,13 +197,6 @@ class ClusterLifeTest {
                       .hasMessageContaining(reason));
       assertThat(rowForm()).isEqualTo(4);
     }
-  }
-
-  @Test
-  @ExtendWith(DevelopmentFormat.class)
-  void anUpgradeToFormatNineIsRefusedBesideAMemberWithoutIt() {
-    anUpgradeIsRefusedBesideAnotherFormatOrRevision(
-        8, Rows.REVISION, "n2 cannot be raised to storage format 9");
   }
 
   /** With one entry, as a leader of an earlier version wrote it. */

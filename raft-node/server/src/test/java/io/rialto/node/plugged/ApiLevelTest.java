@@ -79,7 +79,7 @@ class ApiLevelTest {
 
       assertThat(node.execute(parcel(3_000)).getCode()).isEqualTo(ResultCode.OK);
       assertThat(node.ingress.upgradeRows().join()).isZero();
-      assertThat(node.machine.standing().rowForm()).isEqualTo(8);
+      assertThat(node.machine.standing().rowForm()).isEqualTo(9);
     }
   }
 
@@ -103,7 +103,7 @@ class ApiLevelTest {
                           .setClusterId(cluster.clusterId())
                           .setNewcomer(old)
                           .build()))
-          .hasMessageContaining("n2 cannot run storage format 8");
+          .hasMessageContaining("n2 cannot run storage format 9");
       assertThatThrownBy(
               () ->
                   members.joinAsReadReplica(
@@ -111,7 +111,7 @@ class ApiLevelTest {
                           .setClusterId(cluster.clusterId())
                           .setReplica(old)
                           .build()))
-          .hasMessageContaining("n2 cannot run storage format 8");
+          .hasMessageContaining("n2 cannot run storage format 9");
     }
   }
 

@@ -18,6 +18,7 @@ import io.rialto.node.machine.chassis.Cost;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.plugged.BoardProto.Note;
 import io.rialto.node.plugged.BoardProto.Notes;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -31,7 +32,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,7 +83,7 @@ class EntryCostTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void beforeFormat9TheLeaderKeepsABurstsAuditEventsFromFillingAnEntry(int level) {
-    start(level);
+    start(level, inFormatEight(level));
 
     // 13 MB of audit events, for 0.2 MB of rows.
     List<Reply> replies = send(Collections.nCopies(60, command("alice", "rewrite", 1_000)));
@@ -94,7 +94,6 @@ class EntryCostTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void inFormat9AnEntryRecordsAChangedKeyOnce() {
     start(2);
     seemCheap();
@@ -107,7 +106,6 @@ class EntryCostTest {
 
   @ParameterizedTest
   @CsvSource({"1, post, 24", "2, post, 24", "1, read, 50000", "2, read, 50000"})
-  @ExtendWith(DevelopmentFormat.class)
   void commandsThatSuddenlyCostMoreGoIntoLaterEntriesInOrder(int level, String work, int count) {
     start(level);
     seemCheap();
@@ -128,7 +126,6 @@ class EntryCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  @ExtendWith(DevelopmentFormat.class)
   void anEntrysFirstCommandAlwaysRuns(int level) {
     start(level);
     seemCheap();
@@ -140,7 +137,6 @@ class EntryCostTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void aCommandOverTheLimitIsRejectedBeforeItHasFilledTheHeap() {
     start(2);
 
@@ -153,7 +149,6 @@ class EntryCostTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void whatDidNotFitGoesBackToItsCallerIfTheLeaderHasChanged() {
     start(2);
     seemCheap();
@@ -169,8 +164,25 @@ class EntryCostTest {
     assertThat(stream.reply(2).getCode()).isIn(ResultCode.OVERLOADED, ResultCode.NOT_LEADER);
   }
 
+  private Plugged room(int level) {
+    return new Plugged(level == 1 ? new Room() : new RoomAtLevel2());
+  }
+
+  /** The first entry of a cluster of 0.3.0. */
+  private List<LogEntry> inFormatEight(int level) {
+    try (TestNode founder = new TestNode(room(level), List.of())) {
+      founder.execute(command("alice", "read", 0));
+      return List.of(
+          founder.machine.log().get(0).toBuilder().setFormatVersion(5).setRowForm(8).build());
+    }
+  }
+
   private void start(int level) {
-    node = new TestNode(new Plugged(level == 1 ? new Room() : new RoomAtLevel2()), List.of());
+    start(level, List.of());
+  }
+
+  private void start(int level, List<LogEntry> log) {
+    node = new TestNode(room(level), log);
     node.machine.onApplied(
         result -> {
           long[] bytes = {0};

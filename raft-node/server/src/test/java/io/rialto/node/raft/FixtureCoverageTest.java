@@ -21,11 +21,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The logs of the newest storage format write every kind of row, so a change to the bytes of any
@@ -35,14 +38,15 @@ class FixtureCoverageTest {
   private static final Set<Table> TABLES = EnumSet.noneOf(Table.class);
   private static final Set<String> SINGLE_ROWS = new HashSet<>();
   private static final Set<String> CALLS = new HashSet<>();
-  private static final RowVariants VARIANTS = new RowVariants();
+  private static final Map<Integer, RowVariants> VARIANTS =
+      Map.of(8, new RowVariants(), 9, new RowVariants());
   private static int ordersAtUpgrades;
 
   @BeforeAll
   static void replay(@TempDir Path work) throws Exception {
     for (Path log : FixturesTest.logs()) {
       Expectation expected = FixturesTest.expected(log);
-      if (expected.format() != Chassis.NEWEST_FORM) {
+      if (expected.format() < 8) {
         continue;
       }
       try (MachineState state =
@@ -55,25 +59,31 @@ class FixtureCoverageTest {
         for (Entry entry : LogFile.read(log)) {
           EntryResult result = state.apply(entry, false);
           try (StateView view = state.view()) {
-            note(entry, result, view);
+            if (result.rowForm() == expected.format()) {
+              noteVariants(entry, result, view);
+            }
+            if (result.rowForm() == Chassis.NEWEST_FORM) {
+              noteKinds(entry, result);
+            }
           }
         }
       }
     }
   }
 
-  private static void note(Entry entry, EntryResult result, StateView view) {
-    if (result.rowForm() != Chassis.NEWEST_FORM) {
-      return;
-    }
-    if (entry.rowForm() == Chassis.NEWEST_FORM) {
+  private static void noteVariants(Entry entry, EntryResult result, StateView view) {
+    if (entry.rowForm() == 8) {
       view.scan(Table.OPEN_ORDERS, new byte[0], null, (key, row) -> ++ordersAtUpgrades > 0);
     }
+    RowVariants variants = VARIANTS.get(result.rowForm());
+    result.changes().forEach((table, key, value) -> variants.note(view, table, key, value));
+  }
+
+  private static void noteKinds(Entry entry, EntryResult result) {
     result
         .changes()
         .forEach(
             (table, key, value) -> {
-              VARIANTS.note(view, table, key, value);
               if (value != null) {
                 TABLES.add(table);
                 SINGLE_ROWS.add(table == Table.META ? Arrays.toString(key) : "");
@@ -111,34 +121,45 @@ class FixtureCoverageTest {
             "UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE", "INTERRUPTION");
   }
 
-  @Test
-  void everyVariantOfAClosingsRowsIsWritten() {
-    assertWritten("daily ", "pricing", "valuing", "stored", "dropped");
-    assertWritten("final ", "pricing", "valuing", "stored", "dropped");
+  @ParameterizedTest
+  @ValueSource(ints = {8, 9})
+  void everyVariantOfAClosingsRowsIsWritten(int format) {
+    assertWritten(format, "daily ", "pricing", "valuing", "stored", "dropped");
+    assertWritten(format, "final ", "pricing", "valuing", "stored", "dropped");
     assertWritten(
-        "phase ", "FINDING_STOCKS", "ENDING_ORDERS", "AWAITING_PRICES", "VALUING", "none");
-    assertWritten("price ", "waiting", "fetched", "decided", "latest");
-    assertWritten("problem ", "SYMBOL_HALTED", "SPLIT", "UNKNOWN_SYMBOL", "STALE_PRICE");
-    assertWritten("fetch ", "ON_SCHEDULE", "AFTER_DELAY", "NO_MORE");
-    assertWritten("account ", "valued", "left out");
+        format, "phase ", "FINDING_STOCKS", "ENDING_ORDERS", "AWAITING_PRICES", "VALUING", "none");
+    assertWritten(format, "price ", "waiting", "fetched", "decided", "latest");
+    assertWritten(format, "problem ", "SYMBOL_HALTED", "SPLIT", "UNKNOWN_SYMBOL", "STALE_PRICE");
+    assertWritten(format, "fetch ", "ON_SCHEDULE", "AFTER_DELAY", "NO_MORE");
+    assertWritten(format, "account ", "valued", "left out");
   }
 
   @Test
   void whatFormat8AddsToOlderRowsIsWritten() {
-    assertWritten("", "opens_millis", "closes_millis", "daily_closing");
-    assertWritten("", "firm fill", "expired CONTEST_CLOSED", "quote of another spelling");
-    assertWritten("refusal ", "NONE", "UNKNOWN_SYMBOL", "STALE_PRICE");
-    assertWritten("cluster ", "@schedule", "@valuation", "bob");
+    assertWritten(8, "", "opens_millis", "closes_millis", "daily_closing");
+    assertWritten(8, "", "firm fill", "expired CONTEST_CLOSED", "quote of another spelling");
+    assertWritten(8, "refusal ", "NONE", "UNKNOWN_SYMBOL", "STALE_PRICE");
+    assertWritten(8, "cluster ", "@schedule", "@valuation", "bob");
   }
 
   @Test
   void aLogIsUpgradedWithOpenOrdersAndPrices() {
     assertThat(ordersAtUpgrades).isPositive();
-    assertWritten("quote ", "moved by the upgrade");
+    assertWritten(8, "quote ", "moved by the upgrade");
   }
 
-  private static void assertWritten(String kind, String... variants) {
-    assertThat(VARIANTS.names()).containsAll(Arrays.stream(variants).map(kind::concat).toList());
+  @Test
+  void whatFormat9AddsToAClosingIsWritten() {
+    assertWritten(9, "closing ", "with rounds");
+    assertWritten(9, "corrected ", "with holdings", "without holdings");
+    assertWritten(9, "problem ", "AFTER_CLOSE", "OLDER_THAN_FILL");
+    assertWritten(9, "doubt ", "unconfirmed", "split");
+    assertWritten(9, "evidence ", "of a fill", "of a later price", "before the first fetch");
+  }
+
+  private static void assertWritten(int format, String kind, String... variants) {
+    assertThat(VARIANTS.get(format).names())
+        .containsAll(Arrays.stream(variants).map(kind::concat).toList());
   }
 
   @Test
@@ -171,6 +192,12 @@ class FixtureCoverageTest {
   @Test
   void format8AddsOnlyTheCommandThatItWasReleasedWith() {
     assertThat(commandsSince(8)).containsExactly("SetClosingPriceRequest");
+  }
+
+  /** And for a node of 0.4.0. */
+  @Test
+  void format9AddsOnlyTheCommandThatItWasReleasedWith() {
+    assertThat(commandsSince(9)).containsExactly("CorrectRankingRequest");
   }
 
   private static Stream<String> commandsSince(int format) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools on storage format 8. */
+/** The tools on the newest storage format. */
 @Tag("full")
 class RestoredCallbackTest {
   private static final Code JAR = Edition.jar(Counting.class, 0);
@@ -59,7 +59,7 @@ class RestoredCallbackTest {
     Path recovered = directory.resolve("recovered/n1");
     run(new RecoverMain(), "--from", restored, "--at", lastIndex, "--to", recovered.getParent());
     assertCallsAcrossARestart(recovered, 2);
-    assertThat(run(new InspectMain(), recovered)).containsPattern("storage format\\W+8");
+    assertThat(run(new InspectMain(), recovered)).containsPattern("storage format\\W+9");
   }
 
   /** Returns the index of the last entry that was applied. */

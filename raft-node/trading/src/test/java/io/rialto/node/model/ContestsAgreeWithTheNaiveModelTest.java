@@ -139,7 +139,7 @@ class ContestsAgreeWithTheNaiveModelTest {
     int steps = STEPS_PER_ENTRY.get(seed % STEPS_PER_ENTRY.size());
     SideBySide both =
         new SideBySide(new MachineLimits(5, 24, 10_000, 2, seed % 3 * 65_536L, steps));
-    RandomContestLog log = new RandomContestLog(seed, both, Chassis.DEVELOPMENT_FORM);
+    RandomContestLog log = new RandomContestLog(seed, both, Chassis.NEWEST_FORM);
     for (int index = 1; index <= RandomGroupLog.ENTRIES; index++) {
       try {
         step(both, log);

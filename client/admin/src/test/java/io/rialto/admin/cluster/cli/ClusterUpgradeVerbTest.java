@@ -9,10 +9,10 @@ class ClusterUpgradeVerbTest {
 
   @Test
   void onlyNodesOfAnEarlierReleaseCauseAWarning() {
-    assertThat(ClusterUpgradeVerb.warning(reply(7)).orElseThrow())
-        .contains("earlier release", "storage format 8");
-    assertThat(ClusterUpgradeVerb.warning(reply(8))).isEmpty();
+    assertThat(ClusterUpgradeVerb.warning(reply(8)).orElseThrow())
+        .contains("earlier release", "storage format 9");
     assertThat(ClusterUpgradeVerb.warning(reply(9))).isEmpty();
+    assertThat(ClusterUpgradeVerb.warning(reply(10))).isEmpty();
   }
 
   private static UpgradeRowsReply reply(int format) {

@@ -23,11 +23,8 @@ import java.util.function.Function;
  */
 public final class Chassis {
 
-  /** The newest storage format that is frozen. */
-  public static final int NEWEST_FORM = 8;
-
-  /** It can also run this one, which may still change. Only a development option selects it. */
-  public static final int DEVELOPMENT_FORM = 9;
+  /** The storage format of a new or upgraded cluster. */
+  public static final int NEWEST_FORM = 9;
 
   /** Rows of earlier formats are converted before they get here. */
   private static final int OLDEST_FORM = 4;
@@ -277,10 +274,10 @@ public final class Chassis {
   /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
   private void raiseFormat(Entry entry) {
     if (entry.rowForm() > rows.form()) {
-      if (entry.rowForm() > DEVELOPMENT_FORM || !rows.has(Feature.INCARNATIONS)) {
+      if (entry.rowForm() > NEWEST_FORM || !rows.has(Feature.INCARNATIONS)) {
         throw new IllegalStateException(
             "entry %d raises storage format %d to %d; this version knows formats up to %d"
-                .formatted(entry.index(), rows.form(), entry.rowForm(), DEVELOPMENT_FORM));
+                .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
       }
       rows.have(entry.rowForm());
     }
@@ -348,14 +345,13 @@ public final class Chassis {
 
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
-    boolean known =
-        applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= DEVELOPMENT_FORM;
+    boolean known = applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= NEWEST_FORM;
     if (!known) {
       throw new IllegalStateException(
           "found storage format "
               + form
               + ", and the newest that this version supports is "
-              + DEVELOPMENT_FORM);
+              + NEWEST_FORM);
     }
   }
 }

@@ -3,7 +3,6 @@ package io.rialto.node.ingress.peers;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -92,16 +91,6 @@ public final class UpgradeCheck {
     if (reading.getNewestRowForm() < Chassis.NEWEST_FORM) {
       return Optional.of(
           "has a version that does not support storage format " + Chassis.NEWEST_FORM);
-    }
-    int target = TargetFormat.of(0);
-    if (reading.getNewestRowForm() < target && machine.standing().rowForm() < target) {
-      return Optional.of(
-          "cannot be raised to storage format "
-              + target
-              + ": it needs this version, and "
-              + TargetFormat.VARIABLE
-              + "="
-              + target);
     }
     if (reading.getFormatRevision() != Rows.REVISION) {
       return Optional.of(

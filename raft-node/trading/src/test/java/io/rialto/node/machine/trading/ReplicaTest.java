@@ -185,7 +185,7 @@ class ReplicaTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(
             "found storage format 10, and the newest that this version supports is "
-                + Chassis.DEVELOPMENT_FORM);
+                + Chassis.NEWEST_FORM);
   }
 
   private List<String> hashes(MachineLimits limits, int restartEvery) {

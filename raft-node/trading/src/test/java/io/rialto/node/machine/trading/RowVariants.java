@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** Names the variants of storage format 8 among the rows that it is shown. */
+/** Names the variants of storage formats 8 and 9 among the rows that it is shown. */
 public final class RowVariants {
   private final Set<String> names = new TreeSet<>();
 
@@ -51,12 +51,20 @@ public final class RowVariants {
     if (key.fixed8() == 0) {
       for (Closing closing : new ClosingRows(state).headers()) {
         names.add((closing.getFinal() ? "final " : "daily ") + closing.getStatus());
+        noteIf(closing.getRoundMillis() > 0, "closing with rounds");
+        noteIf(
+            closing.getCorrections() > 0,
+            closing.getHoldingsStored() ? "corrected with holdings" : "corrected without holdings");
       }
     } else if (key.byte1() == 1) {
       ClosingStock stock = ClosingStock.decode(value);
       names.add("price " + stock.price().getStatus());
       names.add("problem " + stock.price().getProblem());
       names.add("fetch " + stock.fetch());
+      names.add("doubt " + stock.price().getDoubt());
+      noteIf(stock.evidence().filledMillis() > 0, "evidence of a fill");
+      noteIf(stock.evidence().isOvertaken(), "evidence of a later price");
+      noteIf(stock.evidence().awaitsFirstTurn(), "evidence before the first fetch");
     } else {
       names.add(value.length == 0 ? "account left out" : "account valued");
     }
