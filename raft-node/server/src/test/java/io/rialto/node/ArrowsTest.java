@@ -389,7 +389,7 @@ class ArrowsTest {
     noClasses()
         .that()
         .haveNameNotMatching(
-            ".*\\.(Rows|Feature|Chassis|RowsUpgrade|Lives|ClusterService|History\\$Header"
+            ".*\\.(Rows|Feature|Chassis|RowsUpgrade|ClusterUpgrade|ClusterService|History\\$Header"
                 // These ask whether a node or a jar can run a format.
                 + "|UpgradeCheck|TakeoverGate|MembershipService)")
         .should()

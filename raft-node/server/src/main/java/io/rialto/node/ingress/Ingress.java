@@ -21,8 +21,8 @@ import io.rialto.node.ingress.reads.StreamedScans;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.sequencer.IncarnationStart;
 import io.rialto.node.sequencer.Leaders;
-import io.rialto.node.sequencer.Lives;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
@@ -70,7 +70,6 @@ public final class Ingress implements AutoCloseable {
     peers = Peers.of(machine, options, port.callThreads());
     Leaders leaders = peers.leaders();
     Stamps stamps = new Stamps(options.clock(), peers.clocks().peerClocks(), stepDown);
-    Lives lives = new Lives(new SecureRandom(), options.recoveredFor());
     sequencer =
         new Sequencer(
             machine,
@@ -80,7 +79,7 @@ public final class Ingress implements AutoCloseable {
             responder::deliver,
             leaders,
             stamps,
-            lives,
+            new IncarnationStart(new SecureRandom(), options.recoveredFor()),
             options.clock(),
             new SequencerThread(failStop));
     clockProblems = new ClockProblems(machine, sequencer, stamps, peers.clocks(), options.clock());

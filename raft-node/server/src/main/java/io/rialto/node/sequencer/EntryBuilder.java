@@ -107,6 +107,10 @@ public final class EntryBuilder {
         .setLast(part.isLast());
   }
 
+  boolean beginsIncarnation() {
+    return entry.hasLife();
+  }
+
   boolean carriesJar() {
     return entry.hasJarPart();
   }

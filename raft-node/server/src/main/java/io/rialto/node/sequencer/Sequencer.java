@@ -3,6 +3,7 @@ package io.rialto.node.sequencer;
 import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.Leadership;
@@ -52,7 +53,8 @@ public final class Sequencer implements AutoCloseable {
   private final EventLoop loop;
   private final EntryAssembly assembly;
   private final Pace pace = new Pace();
-  private final Lives lives;
+  private final IncarnationStart incarnation;
+  private final ClusterUpgrade upgrade;
   private final SettingGate settings;
   private final TimeRewind rewind;
   private final Map<Long, EntryInFlight> inFlight = new LinkedHashMap<>();
@@ -90,7 +92,7 @@ public final class Sequencer implements AutoCloseable {
       Consumer<List<Runnable>> responder,
       Leaders leaders,
       Stamps stamps,
-      Lives lives,
+      IncarnationStart incarnation,
       NodeClock clock,
       EventLoop loop) {
     this.machine = machine;
@@ -100,7 +102,8 @@ public final class Sequencer implements AutoCloseable {
     this.stamps = stamps;
     this.clock = clock;
     this.loop = loop;
-    this.lives = lives;
+    this.incarnation = incarnation;
+    this.upgrade = new ClusterUpgrade(incarnation);
     this.settings = settings;
     this.assembly = new EntryAssembly(machine, input, cap, new AroundAssembly());
     this.rewind = new TimeRewind(machine, stamps, assembly, input);
@@ -173,7 +176,7 @@ public final class Sequencer implements AutoCloseable {
     loop.execute(
         () -> {
           if (takesCommands()) {
-            lives.upgrade(upgraded);
+            upgrade.request(upgraded);
           } else {
             upgraded.completeExceptionally(new RefusedException(refusalNow()));
           }
@@ -381,18 +384,18 @@ public final class Sequencer implements AutoCloseable {
       stamps.elected();
       pace.elected();
       assembly.elected();
-      lookAtLife();
+      startFromAppliedState();
       leading = true;
       LOG.info("leads in term {}", term);
     }
   }
 
-  private void lookAtLife() {
+  private void startFromAppliedState() {
     settings.elected();
-    lives.elected(
-        machine.standing(),
-        machine.withMachine(Chassis::newerMark),
-        machine.withMachine(Chassis::newerCode));
+    Standing state = machine.standing();
+    incarnation.elected(state);
+    upgrade.elected(
+        state, machine.withMachine(Chassis::newerMark), machine.withMachine(Chassis::newerCode));
   }
 
   private void sendBackAllWaiting() {
@@ -402,11 +405,11 @@ public final class Sequencer implements AutoCloseable {
     fail(takeBarriers(), refusal);
     rewind.fail(refusal);
     if (!leading || stopping) {
-      lives.lost(new RefusedException(refusal));
-    } else if (lives.isUpgrading() && inFlight.isEmpty()) {
+      upgrade.lost(new RefusedException(refusal));
+    } else if (upgrade.isRequested() && inFlight.isEmpty()) {
       // The term goes on, and a node that could not follow the upgrade may join once it is refused.
-      lives.lost(new RefusedException(refusal));
-      lookAtLife();
+      upgrade.lost(new RefusedException(refusal));
+      startFromAppliedState();
     }
   }
 
@@ -423,7 +426,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean mayFill() {
-    return (lives.isSendingJar() || rewind.isRequested())
+    return (upgrade.isSendingJar() || rewind.isRequested())
         ? inFlight.isEmpty()
         : assembly.mayFill(inFlight.size());
   }
@@ -450,7 +453,8 @@ public final class Sequencer implements AutoCloseable {
   private EntryBuilder assemble() {
     long stamp = rewind.stamp();
     EntryBuilder entry = new EntryBuilder(leaders.nodeId(), stamp);
-    lives.mark(entry);
+    incarnation.mark(entry);
+    upgrade.mark(entry);
     settings.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
@@ -503,7 +507,7 @@ public final class Sequencer implements AutoCloseable {
       input.settled(entry.number());
       boolean mayDefer = takesCommands() && entry.term() == term;
       assembly.measured(entry, result, answers.settle(entry.operations(), result, mayDefer));
-      lives.applied(result);
+      upgrade.applied(result);
       rewind.applied(result);
       entry.barriers().forEach(barrier -> barrier.complete(null));
     } else {
@@ -512,7 +516,7 @@ public final class Sequencer implements AutoCloseable {
       lookAtLeadership();
       if (leading) {
         // The entry that was to begin a life may be the one that is lost.
-        lookAtLife();
+        startFromAppliedState();
       }
     }
   }
@@ -534,7 +538,7 @@ public final class Sequencer implements AutoCloseable {
       answers.leaveUnknown(entry.operations(), entry.term(), cause.getMessage());
     }
     fail(entry.barriers(), retry);
-    lives.lost(new RefusedException(retry));
+    upgrade.lost(new RefusedException(retry));
     rewind.fail(retry);
   }
 

@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.OwnCluster;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +17,8 @@ class FirstEntryTest {
           new AppliedMark(0, 0, 0, new byte[32]), 0, 4, MachineMark.BUILT_IN, "", 0, null, null, 0);
 
   private final OwnCluster cluster = new OwnCluster("rialto");
-  private final Lives lives = new Lives(new SplittableRandom(1), cluster::restoredIncarnation);
+  private final IncarnationStart start =
+      new IncarnationStart(new SplittableRandom(1), cluster::restoredIncarnation);
 
   @Test
   void aNodeThatWasRebuiltFromARestoredVoterBeginsThatVotersIncarnation() throws IOException {
@@ -36,8 +36,8 @@ class FirstEntryTest {
 
   private long incarnationOfAnAttempt() {
     EntryBuilder entry = new EntryBuilder("n1", 0);
-    lives.elected(EMPTY, Optional.empty(), Optional.empty());
-    lives.mark(entry);
+    start.elected(EMPTY);
+    start.mark(entry);
     return entry.build().getLife().getId();
   }
 }

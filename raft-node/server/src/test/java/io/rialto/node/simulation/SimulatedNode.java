@@ -16,8 +16,8 @@ import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.ClockVerdict;
+import io.rialto.node.sequencer.IncarnationStart;
 import io.rialto.node.sequencer.Leaders;
-import io.rialto.node.sequencer.Lives;
 import io.rialto.node.sequencer.PeerClocks;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
@@ -168,7 +168,8 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             answers -> answers.forEach(Runnable::run),
             leaders,
             new Stamps(this, clocks, this::stepDown),
-            new Lives(new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), () -> 0),
+            new IncarnationStart(
+                new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), () -> 0),
             this,
             loop);
     sequencer.start();

@@ -7,27 +7,19 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.proto.log.ClusterLife;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 
 /**
- * Decides which entry begins a cluster incarnation: the first in an empty log, the first after a
- * recovery, and the one that upgrades storage format 4. The first entry and that of an upgrade also
- * name the storage format and the custom state machine, if any. A recovery never raises the format
- * beyond 5. Used by the sequencer's thread.
+ * Decides which entries raise the storage format, name the custom state machine and carry its jar:
+ * the first in an empty log, and those of {@code cluster upgrade}. A recovery never raises the
+ * format beyond 5. Used by the sequencer's thread.
  */
-public final class Lives {
-  private final RandomGenerator chance;
-  private final LongSupplier recoveredFor;
+final class ClusterUpgrade {
+  private final IncarnationStart incarnation;
   private List<CompletableFuture<Long>> upgrades = new ArrayList<>();
-  private long drawnId;
-  private boolean due;
-  private boolean endsSessions;
 
   /** What this node's machine can write, while the rows do not have it. */
   private Optional<MachineMark> newerMark = Optional.empty();
@@ -48,13 +40,8 @@ public final class Lives {
   /** The storage format of the applied state. */
   private int appliedRowForm;
 
-  /**
-   * @param chance nobody else draws the same numbers from it
-   * @param recoveredFor the life for which this node's data was recovered; 0 if it never was
-   */
-  public Lives(RandomGenerator chance, LongSupplier recoveredFor) {
-    this.chance = chance;
-    this.recoveredFor = recoveredFor;
+  ClusterUpgrade(IncarnationStart incarnation) {
+    this.incarnation = incarnation;
   }
 
   /**
@@ -65,7 +52,6 @@ public final class Lives {
    */
   void elected(Standing state, Optional<MachineMark> newer, Optional<Code> jar) {
     boolean logIsEmpty = state.applied().index() == 0;
-    long clusterLife = state.clusterLife();
     int applied = state.rowForm();
     newerMark = newer;
     newerJar = jar;
@@ -75,9 +61,6 @@ public final class Lives {
     upload = isMarkDue ? jar.map(JarUpload::new).orElse(null) : null;
     isLastPartInFlight = false;
     isFormatDue = logIsEmpty;
-    long restored = recoveredFor.getAsLong();
-    endsSessions = restored != 0 && clusterLife != restored;
-    due = logIsEmpty || endsSessions;
     rowForm = applied;
     appliedRowForm = applied;
   }
@@ -87,11 +70,13 @@ public final class Lives {
    *
    * @param upgraded completes with that entry's log index, or with 0 if the rows have that form
    */
-  void upgrade(CompletableFuture<Long> upgraded) {
+  void request(CompletableFuture<Long> upgraded) {
     if (isUpToDate()) {
       upgraded.complete(0L);
     } else {
-      due |= !Feature.INCARNATIONS.isIn(rowForm);
+      if (!Feature.INCARNATIONS.isIn(rowForm)) {
+        incarnation.makeDue();
+      }
       isFormatDue |= rowForm < Chassis.NEWEST_FORM;
       isMarkDue = true;
       if (!isSendingJar()) {
@@ -101,20 +86,10 @@ public final class Lives {
     }
   }
 
-  /** Says in the entry what its format is, and begins a life with it if one is due. */
+  /** Says in the entry what its format is. {@link IncarnationStart} has marked it already. */
   void mark(EntryBuilder entry) {
-    if (due) {
-      due = false;
+    if (entry.beginsIncarnation()) {
       rowForm = Math.max(rowForm, Feature.INCARNATIONS.firstFormat());
-      entry.begin(
-          ClusterLife.newBuilder()
-              .setId(endsSessions ? recoveredFor.getAsLong() : drawnId())
-              .setFirstSession(
-                  chance.nextLong(
-                      io.rialto.node.machine.chassis.ClusterLife.FIRST_SESSION_MIN,
-                      io.rialto.node.machine.chassis.ClusterLife.FIRST_SESSION_MAX))
-              .setEndsSessions(endsSessions)
-              .build());
     }
     if (isFormatDue) {
       isFormatDue = false;
@@ -134,14 +109,6 @@ public final class Lives {
       newerMark.ifPresent(entry::name);
     }
     isMarkDue = false;
-  }
-
-  /** An entry that seems lost may still commit, and nodes with different ids refuse each other. */
-  private long drawnId() {
-    if (drawnId == 0) {
-      drawnId = chance.nextLong(1, io.rialto.node.machine.chassis.ClusterLife.ID_MAX);
-    }
-    return drawnId;
   }
 
   /**
@@ -165,7 +132,7 @@ public final class Lives {
     }
   }
 
-  boolean isUpgrading() {
+  boolean isRequested() {
     return !upgrades.isEmpty();
   }
 
