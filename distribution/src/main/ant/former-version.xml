@@ -8,6 +8,9 @@
     <antcall target="redirect">
       <param name="former" value="0.2.0"/>
     </antcall>
+    <antcall target="redirect">
+      <param name="former" value="0.3.0"/>
+    </antcall>
   </target>
 
   <macrodef name="relocate">
