@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each server runs with 1,024 open files, and gets more connections than that. */
 @Tag("full")
+@Tag("suite-cluster")
 class OpenFilesIT {
   private static final int BURST = 1_050;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Three nodes with two quote proxies: either may die, and prices come from the other. */
 @Tag("P8")
 @Tag("full")
+@Tag("suite-clients")
 class TwoProxiesIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 @Tag("P3")
+@Tag("suite-repair")
 class RollingUpgradeIT {
   private static final int ADDED_CENTS = 100;
 
