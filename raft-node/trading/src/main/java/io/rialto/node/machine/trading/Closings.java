@@ -92,9 +92,9 @@ final class Closings implements Accounts.Observer {
     if (!parts.settings().hours().isClosedAt(nowMillis) || !closing.getFinal()) {
       return CallReply.rejected("NO_SUCH_CLOSING", "the contest has not closed");
     }
-    Correction correction = new Correction(parts, closing, request);
+    Correction correction = new Correction(parts, closing, request, nowMillis);
     if (run == null) {
-      return correction.ofStored(nowMillis, headers::put);
+      return correction.ofStored(headers::put);
     }
     return pricing(trail)
         .filter(

@@ -24,14 +24,17 @@ final class Correction {
   private final ClosingRows stored;
   private final Closing closing;
   private final CorrectRankingRequest request;
+  private final long nowMillis;
 
   /** The stocks that change, by symbol. */
   private final Map<String, ClosingStock> decided = new TreeMap<>();
 
-  Correction(ClosingRun.Parts parts, Closing closing, CorrectRankingRequest request) {
+  Correction(
+      ClosingRun.Parts parts, Closing closing, CorrectRankingRequest request, long nowMillis) {
     this.parts = parts;
     this.closing = closing;
     this.request = request;
+    this.nowMillis = nowMillis;
     stored = new ClosingRows(parts.rows());
   }
 
@@ -50,7 +53,7 @@ final class Correction {
   }
 
   /** Once the ranking is stored. */
-  Answer ofStored(long nowMillis, Consumer<Closing> headers) {
+  Answer ofStored(Consumer<Closing> headers) {
     Optional<Answer> rejection =
         acceptSet(Stream.empty()).or(this::readPrices).or(this::unknownUser);
     Closing.Builder next = closing.toBuilder();
@@ -87,7 +90,7 @@ final class Correction {
     Function<ClosingStock, Optional<Listing.Price>> offer =
         request.getAccept().equals(LATER)
             ? ClosingStock::best
-            : new PreviousPrices(stored, closing)::of;
+            : new PreviousPrices(stored, closing, nowMillis)::of;
     waiting
         .filter(stock -> stock.price().getProblem().equals(FinalPriceChoice.AFTER_CLOSE))
         .flatMap(stock -> offer.apply(stock).map(stock::decidedAt).stream())

@@ -51,7 +51,7 @@ final class GetClosing implements CallRule.OfQuery<GetClosingRequest> {
             .setClosing(closing)
             .setTimeMillis(AppliedMark.read(rows.state()).logTimeMillis());
     int size = FieldChecks.pageSize(request.getLimit());
-    PreviousPrices previous = new PreviousPrices(rows, closing);
+    PreviousPrices previous = new PreviousPrices(rows, closing, page.getTimeMillis());
     rows.stocks(
         closing,
         request.getAfter(),

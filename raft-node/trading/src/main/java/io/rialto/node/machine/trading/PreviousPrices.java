@@ -1,6 +1,5 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.shape.SymbolSpelling;
@@ -16,6 +15,7 @@ final class PreviousPrices {
   private static final int ACTIONS_READ_MAX = 10_000;
 
   private final ClosingRows rows;
+  private final long nowMillis;
 
   /** Null if there is none. */
   private final Closing previous;
@@ -25,8 +25,12 @@ final class PreviousPrices {
 
   private int actionsRead;
 
-  PreviousPrices(ClosingRows rows, Closing closing) {
+  /**
+   * @param nowMillis for a command, the time of its entry, by which receipts may have expired
+   */
+  PreviousPrices(ClosingRows rows, Closing closing, long nowMillis) {
     this.rows = rows;
+    this.nowMillis = nowMillis;
     previous = rows.newestStored(stored -> stored.getNumber() < closing.getNumber()).orElse(null);
   }
 
@@ -73,7 +77,7 @@ final class PreviousPrices {
   }
 
   private boolean mayLackActions() {
-    long ageMillis = AppliedMark.read(rows.state()).logTimeMillis() - previous.getValuedMillis();
+    long ageMillis = nowMillis - previous.getValuedMillis();
     return actionsRead == ACTIONS_READ_MAX
         || ageMillis >= Settings.in(rows.state()).getClientIdRetentionMillis();
   }

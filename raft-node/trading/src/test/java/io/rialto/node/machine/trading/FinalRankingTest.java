@@ -172,6 +172,20 @@ class FinalRankingTest {
   }
 
   @Test
+  void aSplitStocksPreviousPriceIsGoneInTheFirstEntryAfterTheRetention() {
+    upgrade();
+    closeDay(2, 104_00);
+    group.act(group.split("X", 2, 1));
+    fetch(1_000, 55_00, 1_000);
+    assertThat(price().getPreviousPriceCents()).isEqualTo(52_00);
+
+    floor.later(30 * DAY_MILLIS);
+
+    assertThat(correct(CorrectRankingRequest.newBuilder().setAccept("previous")))
+        .isEqualTo("NOTHING_TO_ACCEPT");
+  }
+
+  @Test
   void aCorrectionIsOneChangeOfTheStoredAccounts() {
     upgrade();
     assertThat(correct(pricing(1))).isEqualTo("NO_SUCH_CLOSING");
