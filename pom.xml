@@ -961,7 +961,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Measures the coverage of tests and of the programs that they start: docs/coding/tests.md. The agent is not
+    <!-- Measures the coverage of tests and of the programs that they start: .ci/README.md. The agent is not
          passed in JAVA_TOOL_OPTIONS, which a JVM announces on standard error. -->
     <profile>
       <id>coverage</id>
@@ -1038,7 +1038,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What single steps of a command cost: docs/coding/tests.md. Continuous integration builds it, too. -->
+    <!-- What single steps of a command cost: chaos/bench/README.md. Continuous integration builds it, too. -->
     <profile>
       <id>microbench</id>
       <activation>

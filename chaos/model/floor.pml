@@ -1,6 +1,6 @@
 /*
  * Raft with joint consensus, nodes that lose data, and the vote floor. docs/concepts/vote-floor.md
- * explains the rule and the bounds; ./check runs this file.
+ * explains the rule and chaos/model/README.md the bounds; ./check runs this file.
  *
  * All entries ever written form a tree, and a log is the path from the root to one entry. There are
  * no messages: a step reads the sender's state and changes the receiver's, and a step that is never
