@@ -28,15 +28,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Keeps what this version writes, for later versions to open; never touches what is kept already.
- * No test run includes it; docs/coding/tests.md has the command.
+ * No test run includes it; the fixtures' README has the command.
  */
 class FixtureWriter {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final int ENTRIES_EACH = 600;
   private static final int ENTRIES_IN_DIRECTORY = 60;
 
-  /** Between them they reach the rare states of a closing. Even seeds stay longer in format 7. */
-  private static final List<Integer> CONTEST_SEEDS = List.of(1, 2, 19, 23, 35, 41, 54, 72, 86, 148);
+  /** Between them they reach the rare states of a closing. Each has formats 7, 8 and 9. */
+  private static final List<Integer> CONTEST_SEEDS = List.of(35, 43, 81, 91, 148, 187);
 
   private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 2, 5, 1_000, 1);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
