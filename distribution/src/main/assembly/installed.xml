@@ -99,6 +99,17 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The manual links to these for the jars in machines/. -->
+    <fileSet>
+      <directory>../examples</directory>
+      <includes>
+        <include>bookstore/README.md</include>
+        <include>locks/README.md</include>
+      </includes>
+      <outputDirectory>examples</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <fileSet>
       <directory>src/main/notices</directory>
       <outputDirectory>licences</outputDirectory>
