@@ -2,7 +2,7 @@
 # Sourced by the launcher: makes the class data archives.
 
 # A class data archive per program, build and JDK: classes come parsed and checked, which about halves a start
-# (docs/operating/nodes.md). Made once, by running the programs for a moment; a JVM that cannot use its archive
+# (docs/operating/capacity.md). Made once, by running the programs for a moment; a JVM that cannot use its archive
 # starts without.
 
 name_archives() {

@@ -2,7 +2,7 @@
 # Sourced by the launcher: the subcommand train, which makes ahead-of-time caches.
 
 # From JDK 25 on, a JVM can keep which of its methods ran hot, and how, and later ones begin with that: an ahead-of-time
-# cache per program, which takes the archive's place (docs/operating/nodes.md). Training is a minute of load whose
+# cache per program, which takes the archive's place (docs/operating/capacity.md). Training is a minute of load whose
 # leader is killed before the end, so that the node that learned most has followed and led. At 10,000 commands a second
 # entries are many, and commands too: what runs once for either is hot. A node has fewer accounts at hand than there are
 # users (MachineLimits.CACHED_ACCOUNTS_MAX), so the way to the others is hot as well.
