@@ -118,7 +118,7 @@ class TradingCommandsTest {
 
   @Test
   void aTickerIsSentAndAClustersRefusalOfItIsAUsageError() {
-    assertThat(run("quote", "alice", "m&m.ns").out()).contains("buy alice 'M&M.NS' 200");
+    assertThat(run("quote", "alice", "m&m.ns").out()).contains("orders place alice buy 'M&M.NS' 1");
 
     String fault = "symbol \"AAPL\" is not 1 to 3 ASCII letters";
     node.refusal =

@@ -145,7 +145,7 @@ class ApiLevelTest {
       }
 
       assertThat(calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()).getRowForm())
-          .isEqualTo(8);
+          .isEqualTo(9);
     }
   }
 

@@ -51,7 +51,7 @@ class FixtureCoverageTest {
       }
       try (MachineState state =
           MachineState.open(
-              new LiveDirectory(work.resolve(log.getFileName())),
+              new LiveDirectory(work.resolve(expected.format() + "-" + log.getFileName())),
               null,
               StoreOptions.standard(),
               new HostedTrading(expected.limits()),

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.ratis;
 
-
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import java.io.IOException;
