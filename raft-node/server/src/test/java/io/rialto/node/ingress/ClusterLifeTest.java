@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
@@ -196,6 +197,20 @@ class ClusterLifeTest {
                   assertThatThrownBy(() -> node.ingress.upgradeRows().join())
                       .hasMessageContaining(reason));
       assertThat(rowForm()).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void anUpgradeIsRefusedBesideAVoterThatHasJustBeenRolledBack() {
+    try (PeerClock peer = new PeerClock()) {
+      peer.supports(9, Rows.REVISION);
+      node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
+      await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
+
+      peer.supports(8, Rows.REVISION);
+
+      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+          .hasMessageContaining("n2 has a version that does not support storage format 9");
     }
   }
 

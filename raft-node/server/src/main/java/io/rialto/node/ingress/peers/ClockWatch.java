@@ -10,8 +10,6 @@ import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,7 +33,6 @@ public final class ClockWatch {
   private final NodeConnections connections;
   private final NodeClock clock;
   private final PeerClocks peers;
-  private final Map<String, ClockReading> readings = new ConcurrentHashMap<>();
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
   private volatile BooleanSupplier isBusy = () -> false;
   private volatile BiConsumer<String, ClockReading> onReading = (node, reading) -> {};
@@ -72,11 +69,6 @@ public final class ClockWatch {
   /** What this node knows of the time. Any thread; quick. */
   public ClockVerdict verdict(long millis) {
     return peers.verdict(millis);
-  }
-
-  /** What another voter said last; empty unless it was heard of lately. Any thread. */
-  Optional<ClockReading> latest(String other) {
-    return Optional.ofNullable(readings.get(other)).filter(reading -> !unheard().contains(other));
   }
 
   /** The other nodes that were not heard of lately. Any thread. */
@@ -123,7 +115,6 @@ public final class ClockWatch {
 
     @Override
     public void onNext(ClockReading reading) {
-      readings.put(other, reading);
       peers.read(other, reading.getTimeMillis(), sentNanos);
       announce();
       onReading.accept(other, reading);

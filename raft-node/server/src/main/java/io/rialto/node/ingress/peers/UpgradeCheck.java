@@ -38,23 +38,30 @@ public final class UpgradeCheck {
     this.connections = connections;
   }
 
-  /** One sentence for each such node. */
+  /**
+   * One sentence for each such node. Each is asked now, because it may have been stopped or rolled
+   * back since its last regular reading. Replicas have none: those would pace the leader by the
+   * replica, and count its clock.
+   */
   public CompletableFuture<List<String>> objections() {
     List<CompletableFuture<Optional<String>>> asked = new ArrayList<>();
+    List<String> unheard = voters.unheard();
     for (String voter : leaders.others()) {
-      asked.add(CompletableFuture.completedFuture(objection(voter, voters.latest(voter))));
+      asked.add(
+          unheard.contains(voter)
+              ? CompletableFuture.completedFuture(objection(voter, Optional.empty()))
+              : ask(voter, leaders.endpoint(voter)));
     }
     for (Member replica : machine.readReplicas()) {
-      asked.add(read(replica).thenApply(reading -> objection(replica.id(), reading)));
+      asked.add(ask(replica.id(), replica.service().toString()));
     }
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(all -> asked.stream().flatMap(one -> one.join().stream()).toList());
   }
 
-  /** Only now: regular readings would pace the leader by the replica, and count its clock. */
-  private CompletableFuture<Optional<ClockReading>> read(Member replica) {
+  private CompletableFuture<Optional<String>> ask(String node, String endpoint) {
     CompletableFuture<Optional<ClockReading>> answer = new CompletableFuture<>();
-    ManagedChannel channel = connections.peerAt(replica.service().toString());
+    ManagedChannel channel = connections.peerAt(endpoint);
     channel.resetConnectBackoff();
     PeersGrpc.newStub(channel)
         .withWaitForReady()
@@ -75,7 +82,7 @@ public final class UpgradeCheck {
               @Override
               public void onCompleted() {}
             });
-    return answer;
+    return answer.thenApply(reading -> objection(node, reading));
   }
 
   private Optional<String> objection(String node, Optional<ClockReading> reading) {

@@ -10,10 +10,12 @@ import io.rialto.proto.cluster.PeersGrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Another node, as far as its clock goes: it can be wrong. */
 public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoCloseable {
   private final Server server;
+  private final AtomicInteger readings = new AtomicInteger();
   private volatile long errorMillis;
   private volatile boolean isSilent;
   private volatile ClockReading build = ClockReading.getDefaultInstance();
@@ -38,6 +40,11 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     build = ClockReading.newBuilder().setNewestRowForm(format).setFormatRevision(revision).build();
   }
 
+  /** How often it has answered. */
+  public int readings() {
+    return readings.get();
+  }
+
   void setSilent(boolean silent) {
     isSilent = silent;
   }
@@ -55,6 +62,7 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     replies.onNext(
         build.toBuilder().setTimeMillis(System.currentTimeMillis() + errorMillis).build());
     replies.onCompleted();
+    readings.incrementAndGet();
   }
 
   @Override
