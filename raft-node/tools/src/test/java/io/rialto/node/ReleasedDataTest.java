@@ -32,6 +32,7 @@ import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -64,6 +65,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -296,6 +298,69 @@ class ReleasedDataTest {
       assertHoldsAccounts(release, node);
     }
     assertReadsTheArchive(release, directory);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVoterOfFormat9KeepsItsCorrectedRanking(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("../0.4.0/voter.zip", work);
+    if (isReplayed) {
+      forgetLatestState(directory);
+      forgetLatestState(directory); // The backup took a snapshot after the correction, too.
+    }
+    Path group = Directories.inside(directory.resolve("raft")).get(0);
+    assertThat(Incarnation.recorded(Optional.empty(), group))
+        .contains(new Incarnation(0xb51daece06d35L, 1));
+
+    assertHoldsCorrectedRanking(directory, "041604cbeee57e61");
+  }
+
+  @Test
+  void aBackupOfFormat9KeepsItsCorrectedRanking() throws Exception {
+    Path folder = ReleasedData.unpack("../0.4.0/backup.zip", work.resolve("backup"));
+    Path data = work.resolve("data");
+
+    assertThat(
+            BackupMain.commandLine()
+                .execute("restore", folder.toString(), "--data", data.toString()))
+        .isZero();
+
+    assertHoldsCorrectedRanking(data.resolve("n1"), "ac47058ea0282716");
+  }
+
+  @Test
+  void aRestoredNodeKnowsItsVoters() throws Exception {
+    Path directory = ReleasedData.unpack("../0.4.0/restored.zip", work);
+
+    assertThat(Identity.in(directory).orElseThrow().voters()).containsExactly("n1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJarInFormat9KeepsItsClaims(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("../0.4.0/locks.zip", work);
+    Plugged locks = Plugged.of(ReleasedData.storedJar(directory));
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), locks);
+        StateView view = node.machine().view()) {
+      assertThat(hex(view.applied().hash())).startsWith("86a076bb537359da");
+      assertThat(ask("locks.HoldsRequest", "lock: 'door' owner: 'ada'", locks, view))
+          .isEqualTo("token: 1\nheld: true\n");
+    }
+  }
+
+  private void assertHoldsCorrectedRanking(Path directory, String hash) throws Exception {
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), TRADING);
+        StateView view = node.machine().view()) {
+      assertThat(hex(view.applied().hash())).startsWith(hash);
+      GetRankingRequest ranking = GetRankingRequest.newBuilder().setFinal(true).build();
+      assertThat(new Queries(view).ask(ranking, RankingPage.parser()).getAccountsList())
+          .extracting(each -> each.getPortfolio().getValueCents())
+          .containsExactly(502_032L);
+    }
   }
 
   private static void assertHoldsAccounts(StoredRelease release, RaftNode node) {
