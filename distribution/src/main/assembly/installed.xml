@@ -103,8 +103,7 @@
     <fileSet>
       <directory>../examples</directory>
       <includes>
-        <include>bookstore/README.md</include>
-        <include>locks/README.md</include>
+        <include>*/README.md</include>
       </includes>
       <outputDirectory>examples</outputDirectory>
       <fileMode>0644</fileMode>
