@@ -68,7 +68,7 @@ public final class Limits {
   /** The leader sends the log to each read replica itself. */
   public static final int READ_REPLICAS_MAX = 16;
 
-  /** A call between the leader and a read replica: a barrier, or the check before an upgrade. */
+  /** A read replica's barrier, or the leader's question to any member before an upgrade. */
   public static final int REPLICA_CALL_MILLIS_MAX = 3_000;
 
   /** Connections to the client port, if open files and heap allow: more than there are sessions. */

@@ -17,6 +17,9 @@ import java.util.concurrent.Executor;
  * it never waits behind callers' calls that are passed on. Thread-safe.
  */
 public final class NodeConnections implements AutoCloseable {
+  /** Never dialled: its channel is shut down before the first call. */
+  private static final String REMOVED = "localhost:0";
+
   private final Leaders leaders;
   private final Executor executor;
   private final Transport transport;
@@ -33,10 +36,12 @@ public final class NodeConnections implements AutoCloseable {
 
   /**
    * The channel for what nodes tell each other, to one of {@link Leaders#others}. Its callbacks run
-   * on the connection's thread and must not block.
+   * on the connection's thread and must not block. If the node has been removed since the caller
+   * listed it, every call fails with UNAVAILABLE.
    */
   public synchronized ManagedChannel peer(String otherId) {
-    return peerAt(leaders.endpoint(otherId));
+    String endpoint = leaders.endpoint(otherId);
+    return endpoint == null ? peerAt(REMOVED).shutdownNow() : peerAt(endpoint);
   }
 
   synchronized ManagedChannel peerAt(String endpoint) {

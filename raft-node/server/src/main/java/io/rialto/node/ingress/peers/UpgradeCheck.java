@@ -50,18 +50,17 @@ public final class UpgradeCheck {
       asked.add(
           unheard.contains(voter)
               ? CompletableFuture.completedFuture(objection(voter, Optional.empty()))
-              : ask(voter, leaders.endpoint(voter)));
+              : ask(voter, connections.peer(voter)));
     }
     for (Member replica : machine.readReplicas()) {
-      asked.add(ask(replica.id(), replica.service().toString()));
+      asked.add(ask(replica.id(), connections.peerAt(replica.service().toString())));
     }
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(all -> asked.stream().flatMap(one -> one.join().stream()).toList());
   }
 
-  private CompletableFuture<Optional<String>> ask(String node, String endpoint) {
+  private CompletableFuture<Optional<String>> ask(String node, ManagedChannel channel) {
     CompletableFuture<Optional<ClockReading>> answer = new CompletableFuture<>();
-    ManagedChannel channel = connections.peerAt(endpoint);
     channel.resetConnectBackoff();
     PeersGrpc.newStub(channel)
         .withWaitForReady()
