@@ -157,7 +157,8 @@ public final class Ingress implements AutoCloseable {
    *     RefusedException} if this node does not lead, or if another one could not follow
    */
   public CompletableFuture<Long> upgradeRows() {
-    return peers.checkUpgrade().thenCompose(checked -> sequencer.upgradeRows());
+    long term = peers.machine().leadership().term();
+    return peers.checkUpgrade().thenCompose(checked -> sequencer.upgradeRows(term));
   }
 
   public MachineAdapter adapter() {

@@ -80,11 +80,12 @@ public final class Membership {
 
   /** Takes over what the log says. */
   public void become(List<Member> now) {
-    members = now.stream().sorted(Comparator.comparing(Member::id)).toList();
-    now.forEach(this::meet);
     Map<String, String> services =
         now.stream().collect(Collectors.toMap(Member::id, member -> member.service().toString()));
+    // First, so that the check before an upgrade finds every member that it has seen here.
     endpoints.putAll(services);
+    members = now.stream().sorted(Comparator.comparing(Member::id)).toList();
+    now.forEach(this::meet);
     endpoints.keySet().retainAll(services.keySet());
   }
 

@@ -168,14 +168,18 @@ public final class Sequencer implements AutoCloseable {
   /**
    * Brings the rows of all nodes into the newest form, at one log index. Any thread.
    *
+   * @param term in which the members were checked; another leader may have admitted more since
    * @return completes with that index, or with 0 if they have that form; fails with {@link
    *     RefusedException}
    */
-  public CompletableFuture<Long> upgradeRows() {
+  public CompletableFuture<Long> upgradeRows(long term) {
     CompletableFuture<Long> upgraded = new CompletableFuture<>();
     loop.execute(
         () -> {
-          if (takesCommands()) {
+          if (machine.leadership().term() != term) {
+            upgraded.completeExceptionally(
+                new RefusedException(Refusal.unavailable("there has been an election meanwhile")));
+          } else if (takesCommands()) {
             upgrade.request(upgraded);
           } else {
             upgraded.completeExceptionally(new RefusedException(refusalNow()));

@@ -214,6 +214,33 @@ class ClusterLifeTest {
     }
   }
 
+  @Test
+  void anUpgradeIsRefusedBesideAVoterThatHasJustBeenStopped() {
+    try (PeerClock peer = new PeerClock()) {
+      peer.supports(9, Rows.REVISION);
+      node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
+      await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
+    }
+
+    assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+        .hasMessageContaining("n2 does not answer");
+    assertThat(rowForm()).isEqualTo(4);
+  }
+
+  @Test
+  void anUpgradeIsRefusedIfTheLeaderWasElectedAgainDuringItsCheck() {
+    try (PeerClock peer = new PeerClock()) {
+      peer.supports(9, Rows.REVISION);
+      node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
+      await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
+
+      peer.beforeEachAnswer(() -> node.machine.elect("n1", true));
+
+      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+          .hasMessageContaining("there has been an election meanwhile");
+    }
+  }
+
   /** With one entry, as a leader of an earlier version wrote it. */
   private static TestNode withEarlierLog(Map<String, String> endpoints) {
     LogEntry tick =

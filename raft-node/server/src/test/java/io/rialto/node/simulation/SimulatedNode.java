@@ -305,7 +305,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
     }
     becomeReady(logged);
     if (sequencer.leading() && result.clusterLife() == 0 && appliedIndex >= world.upgradeIndex()) {
-      var unused = sequencer.upgradeRows();
+      var unused = sequencer.upgradeRows(leadership().term());
     }
   }
 

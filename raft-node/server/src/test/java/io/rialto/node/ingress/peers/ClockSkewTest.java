@@ -181,7 +181,8 @@ class ClockSkewTest {
     endpoints.put("n1", "127.0.0.1:1");
     node = new TestNode("n1", endpoints, clock, TestNode.formatSixLog());
     await().atMost(PATIENCE).until(node.ingress.sequencer()::leading);
-    assertThatThrownBy(() -> node.ingress.sequencer().upgradeRows().join())
+    assertThatThrownBy(
+            () -> node.ingress.sequencer().upgradeRows(node.machine.leadership().term()).join())
         .hasMessageContaining("does not know the clocks");
 
     second.setSilent(false);

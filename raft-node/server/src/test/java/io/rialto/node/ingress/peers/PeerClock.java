@@ -19,6 +19,7 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
   private volatile long errorMillis;
   private volatile boolean isSilent;
   private volatile ClockReading build = ClockReading.getDefaultInstance();
+  private volatile Runnable beforeAnswer = () -> {};
 
   public PeerClock() {
     try {
@@ -40,6 +41,10 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     build = ClockReading.newBuilder().setNewestRowForm(format).setFormatRevision(revision).build();
   }
 
+  public void beforeEachAnswer(Runnable action) {
+    beforeAnswer = action;
+  }
+
   /** How often it has answered. */
   public int readings() {
     return readings.get();
@@ -59,6 +64,7 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
       replies.onError(Status.UNAVAILABLE.asException());
       return;
     }
+    beforeAnswer.run();
     replies.onNext(
         build.toBuilder().setTimeMillis(System.currentTimeMillis() + errorMillis).build());
     replies.onCompleted();
