@@ -38,6 +38,20 @@ class ProcessLedgerTest {
   }
 
   @Test
+  void aClusterOfRelease040KeepsItsCompiler() throws IOException {
+    Path directory = FIRST_RELEASE.resolveSibling("cluster-0.4.0");
+    ClusterFile file = ClusterFile.load(directory);
+    ProcessLedger ledger = ProcessLedger.load(directory, file);
+
+    assertThat(ledger.prefersC1()).isTrue();
+    assertThat(ledger.bootstrapped()).isTrue();
+    assertThat(ledger.processes()).containsOnlyKeys("n1", "quote-proxy", "quote-simulator");
+    assertThat(ledger.births()).containsEntry("n1", "9b7dcac1-670f-4a8d-979f-08deccf90bed/1497011");
+    assertThat(file.clusterId()).isEqualTo("rialto-7b6c0f2b");
+    assertThat(file.node("n1").endpoint()).isEqualTo("127.0.0.1:17367");
+  }
+
+  @Test
   void aProcessIsKnownAgainFromTheFile() throws IOException {
     new ProcessLedger(0, 1, SpeedPolicy.EAGER).with("n1", SELF).afterBootstrap().save(folder);
 
