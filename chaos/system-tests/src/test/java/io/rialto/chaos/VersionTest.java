@@ -24,6 +24,8 @@ class VersionTest {
           distribution/helm/rialto/Chart.yaml | ^appVersion: "(.*)"
           Dockerfile                          | image.version="(.*)"
           CHANGELOG.md                        | \\A(?s:.*?)^## (?!Unreleased)(.*)
+          chaos/bench/README.md               | microbench-(.*).jar
+          docs/coding/dependencies.md         | rialto-([0-9.]+)-maven
           docs/coding/sdk.md                  | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
           docs/coding/spring-boot.md          | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
           docs/coding/your-own-machine.md     | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
