@@ -95,7 +95,8 @@ class ScenariosTest {
 
   static List<Line> lines() throws IOException {
     List<Line> lines = new ArrayList<>();
-    for (String text : Files.readAllLines(Path.of("../scenarios.txt"))) {
+    // The mutation tests run this class in raft-node/server.
+    for (String text : Files.readAllLines(Path.of("../../client/scenarios.txt"))) {
       if (!text.isBlank() && !text.startsWith("#") && !text.startsWith("not-in-python")) {
         String[] words = text.split(" +", -1);
         Stream.of(words[1].split(",", -1))
