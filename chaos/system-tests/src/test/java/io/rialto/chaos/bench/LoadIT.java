@@ -99,12 +99,13 @@ class LoadIT {
 
     assertThat(outcome.holds()).isTrue();
     assertThat(outcome.window().counts().unknown()).isZero();
-    assertThat(outcome.window().counts().done()).isPositive();
     assertThat(outcome.window().micros().getTotalCount())
         .isBetween(1L, dueWithin(outcome.window().nanos()));
     ColdStart cold = outcome.coldStart().orElseThrow();
     assertThat(cold.outageMillis()).isPositive();
     assertThat(cold.perSecond()).hasSize(10);
+    // This window begins with a reply, whereas a busy host can spend the first one warming up.
+    assertThat(cold.window().counts().done()).isPositive();
     assertThat(cold.window().micros().getTotalCount())
         .isBetween(1L, dueWithin(cold.window().nanos()));
     ObjectNode json = LoadJson.of("latency", outcome);
