@@ -23,6 +23,7 @@ import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.IncarnationStart;
 import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -158,6 +160,11 @@ public final class Ingress implements AutoCloseable {
    */
   public CompletableFuture<Long> upgradeRows() {
     long term = peers.machine().leadership().term();
+    // A candidate may not have applied the latest members, and could win before its check ends.
+    Optional<Refusal> refusal = peers.leaders().unlessLeading();
+    if (refusal.isPresent()) {
+      return CompletableFuture.failedFuture(new RefusedException(refusal.get()));
+    }
     return peers.checkUpgrade().thenCompose(checked -> sequencer.upgradeRows(term));
   }
 

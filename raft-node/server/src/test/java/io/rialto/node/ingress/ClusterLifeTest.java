@@ -241,6 +241,14 @@ class ClusterLifeTest {
     }
   }
 
+  @Test
+  void onlyALeaderChecksTheMembersForAnUpgrade() {
+    node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", "127.0.0.1:1")));
+    node.machine.elect("n2", false);
+
+    assertThatThrownBy(() -> node.ingress.upgradeRows().join()).hasMessageContaining("NOT_LEADER");
+  }
+
   /** With one entry, as a leader of an earlier version wrote it. */
   private static TestNode withEarlierLog(Map<String, String> endpoints) {
     LogEntry tick =
