@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("suite-clients")
 class ReleasedScriptIT {
   /** Each intended difference, with the words that announce it in the changelog. */
-  private static final Map<String, String> CORRECTIONS =
-      Map.of("add @name 5: status 0", "`add @FILE 5`, exits with 2");
+  private static final Map<String, String> CORRECTIONS = Map.of();
 
   /** Whether these are null or empty depends on the moment. The fields must still exist. */
   private static final Pattern TRANSIENT =
