@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.RemovedException;
 import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
@@ -41,6 +42,7 @@ record DataDirectory(
       throws StartException {
     NodeOptions options = config.options();
     try {
+      TargetFormat.warning().ifPresent(LoggerFactory.getLogger(DataDirectory.class)::warn);
       QuoteSources quotes = QuoteSources.of(options);
       Transport opened = config.openTransport();
       resources.register(() -> opened.certificates().ifPresent(NodeCertificates::stopWatching));

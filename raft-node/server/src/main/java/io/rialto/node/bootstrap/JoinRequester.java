@@ -94,7 +94,7 @@ public final class JoinRequester implements AutoCloseable {
                 JoinRequest.newBuilder()
                     .setClusterId(membership.clusterId())
                     .setNewcomer(self)
-                    .setNewestRowForm(Chassis.NEWEST_FORM)
+                    .setNewestRowForm(Chassis.DEVELOPMENT_FORM)
                     .setAppliedLogIndex(appliedIndex.getAsLong())
                     .build());
     return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);

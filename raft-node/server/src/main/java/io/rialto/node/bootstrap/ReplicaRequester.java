@@ -66,7 +66,7 @@ public final class ReplicaRequester implements AutoCloseable {
         ReadReplicaRequest.newBuilder()
             .setClusterId(membership.clusterId())
             .setReplica(self)
-            .setNewestRowForm(Chassis.NEWEST_FORM);
+            .setNewestRowForm(Chassis.DEVELOPMENT_FORM);
     if (Files.exists(file)) {
       request.setAdmission(readAdmission());
     }

@@ -1,6 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -77,7 +77,7 @@ final class ClusterUpgrade {
       if (!Feature.INCARNATIONS.isIn(rowForm)) {
         incarnation.makeDue();
       }
-      isFormatDue |= rowForm < Chassis.NEWEST_FORM;
+      isFormatDue |= rowForm < TargetFormat.of(rowForm);
       isMarkDue = true;
       if (!isSendingJar()) {
         upload = newerJar.map(JarUpload::new).orElse(null);
@@ -93,7 +93,7 @@ final class ClusterUpgrade {
     }
     if (isFormatDue) {
       isFormatDue = false;
-      rowForm = Chassis.NEWEST_FORM;
+      rowForm = TargetFormat.of(rowForm);
       entry.raiseFormat(rowForm);
     }
     entry.forFormat(rowForm);
@@ -142,7 +142,9 @@ final class ClusterUpgrade {
   }
 
   private boolean isUpToDate() {
-    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty() && newerJar.isEmpty();
+    return appliedRowForm == TargetFormat.of(appliedRowForm)
+        && newerMark.isEmpty()
+        && newerJar.isEmpty();
   }
 
   private List<CompletableFuture<Long>> takeUpgrades() {

@@ -25,6 +25,7 @@ public final class EntryBuilder {
   private static final int SEVENTH_FORM_VERSION = 4;
   private static final int EIGHTH_FORM_VERSION = 5;
   private static final int NINTH_FORM_VERSION = 6;
+  private static final int TENTH_FORM_VERSION = 7;
 
   /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
   static final int OPERATION_BYTES_MAX = ShapeLimits.LARGE_CALL_BYTES_MAX + 1_024;
@@ -70,6 +71,7 @@ public final class EntryBuilder {
           case 7 -> SEVENTH_FORM_VERSION;
           case 8 -> EIGHTH_FORM_VERSION;
           case 9 -> NINTH_FORM_VERSION;
+          case 10 -> TENTH_FORM_VERSION;
           default -> throw new IllegalArgumentException("storage format " + rowForm);
         });
     if (Rows.hasRevision(rowForm)) {

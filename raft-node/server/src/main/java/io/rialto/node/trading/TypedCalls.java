@@ -5,6 +5,7 @@ import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
@@ -135,7 +136,9 @@ record TypedCalls(
               call.getType()
                   + " needs storage format "
                   + feature.firstFormat()
-                  + ": run `rialto cluster upgrade`");
+                  + (feature.isIn(Chassis.NEWEST_FORM)
+                      ? ": run `rialto cluster upgrade`"
+                      : ", which is in development (docs/operating/upgrade.md)"));
     } catch (NotOpenException installing) {
       return Refusal.unavailable(installing.getMessage());
     }

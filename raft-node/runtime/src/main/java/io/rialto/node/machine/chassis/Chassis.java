@@ -23,8 +23,14 @@ import java.util.function.Function;
  */
 public final class Chassis {
 
-  /** The storage format of a new or upgraded cluster. */
+  /** The newest storage format that a release has frozen: that of a new or upgraded cluster. */
   public static final int NEWEST_FORM = 9;
+
+  /**
+   * The highest storage format that this build runs. While it is above {@link #NEWEST_FORM}, it may
+   * still change, and a cluster gets it only on request. In a release, the two are equal.
+   */
+  public static final int DEVELOPMENT_FORM = 10;
 
   /** Rows of earlier formats are converted before they get here. */
   private static final int OLDEST_FORM = 4;
@@ -274,10 +280,10 @@ public final class Chassis {
   /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
   private void raiseFormat(Entry entry) {
     if (entry.rowForm() > rows.form()) {
-      if (entry.rowForm() > NEWEST_FORM || !rows.has(Feature.INCARNATIONS)) {
+      if (entry.rowForm() > DEVELOPMENT_FORM || !rows.has(Feature.INCARNATIONS)) {
         throw new IllegalStateException(
             "entry %d raises storage format %d to %d; this version knows formats up to %d"
-                .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
+                .formatted(entry.index(), rows.form(), entry.rowForm(), DEVELOPMENT_FORM));
       }
       rows.have(entry.rowForm());
     }
@@ -345,13 +351,14 @@ public final class Chassis {
 
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
-    boolean known = applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= NEWEST_FORM;
+    boolean known =
+        applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= DEVELOPMENT_FORM;
     if (!known) {
       throw new IllegalStateException(
           "found storage format "
               + form
               + ", and the newest that this version supports is "
-              + NEWEST_FORM);
+              + DEVELOPMENT_FORM);
     }
   }
 }

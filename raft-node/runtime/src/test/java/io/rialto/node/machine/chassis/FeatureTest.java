@@ -75,10 +75,10 @@ class FeatureTest {
   @Test
   void rowsHaveAFeatureFromItsFirstFormatOn() {
     for (Feature feature : Feature.values()) {
-      assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.NEWEST_FORM);
+      assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.DEVELOPMENT_FORM);
       Rows rows = new Rows(new InMemoryState());
       assertThat(rows.has(feature)).as("%s without a format", feature).isFalse();
-      for (int format = 4; format <= Chassis.NEWEST_FORM; format++) {
+      for (int format = 4; format <= Chassis.DEVELOPMENT_FORM; format++) {
         rows.have(format);
         assertThat(rows.has(feature))
             .as("%s in format %d", feature, format)

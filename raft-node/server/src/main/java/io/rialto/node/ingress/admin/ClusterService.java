@@ -7,10 +7,10 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.metrics.Build;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Membership;
@@ -363,7 +363,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setSnapshotLogIndex(raft.snapshotIndex())
             .setLogTail(raft.tail())
             .setRowForm(standing.rowForm())
-            .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setNewestRowForm(TargetFormat.of(standing.rowForm()))
             .setClusterLife(standing.clusterLife())
             .setBlank(node.monitor().isBlank())
             .setSnapshots(figures(node.monitor().snapshotFigures()))

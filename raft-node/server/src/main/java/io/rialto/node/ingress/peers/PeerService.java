@@ -6,8 +6,8 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
@@ -109,7 +109,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
             .setTimeMillis(clock.millis())
             .setAppliedLogIndex(appliedIndex)
             .setFitness(machine.fitness())
-            .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setNewestRowForm(TargetFormat.of(0))
             .setFormatRevision(Rows.REVISION)
             .setNewestMachineVersion(machine.blueprint().mark().version())
             .setConfiguredDigest(machine.blueprint().code().map(Code::digest).orElse(""))

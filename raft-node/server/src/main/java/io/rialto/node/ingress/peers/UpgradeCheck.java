@@ -3,6 +3,7 @@ package io.rialto.node.ingress.peers;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -97,6 +98,12 @@ public final class UpgradeCheck {
     if (reading.getNewestRowForm() < Chassis.NEWEST_FORM) {
       return Optional.of(
           "has a version that does not support storage format " + Chassis.NEWEST_FORM);
+    }
+    int target = TargetFormat.of(0);
+    if (reading.getNewestRowForm() < target && machine.standing().rowForm() < target) {
+      return Optional.of(
+          "cannot be raised to storage format %d: it needs this build, and %s=%d"
+              .formatted(target, TargetFormat.VARIABLE, target));
     }
     if (reading.getFormatRevision() != Rows.REVISION) {
       return Optional.of(

@@ -121,11 +121,11 @@ class EntryDecoderTest {
 
   @Test
   void anEntryOfAnotherFormatIsNeverGuessedAt() {
-    LogEntry future = entry().setFormatVersion(7).build();
+    LogEntry future = entry().setFormatVersion(8).build();
     LogEntry unknown = entry().addOperations(LoggedOperation.getDefaultInstance()).build();
 
     assertThatThrownBy(() -> new EntryDecoder(HostedTrading.forThisHeap()).decode(1, 1, future))
-        .hasMessageContaining("version 7");
+        .hasMessageContaining("version 8");
     assertThatThrownBy(
             () ->
                 new EntryDecoder(HostedTrading.forThisHeap())

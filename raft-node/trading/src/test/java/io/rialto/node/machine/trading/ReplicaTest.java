@@ -179,13 +179,13 @@ class ReplicaTest {
   void rowsOfAnUnknownFormAreRefused() {
     TradingFloor floor = new TradingFloor();
     floor.add("alice", 1);
-    byte[] foreign = new RowEncoder().number(10).toBytes();
+    byte[] foreign = new RowEncoder().number(11).toBytes();
     floor.state.write(writer -> writer.write(Table.META, Keys.FORMAT, foreign));
     assertThatThrownBy(floor::restart)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(
-            "found storage format 10, and the newest that this version supports is "
-                + Chassis.NEWEST_FORM);
+            "found storage format 11, and the newest that this version supports is "
+                + Chassis.DEVELOPMENT_FORM);
   }
 
   private List<String> hashes(MachineLimits limits, int restartEvery) {
