@@ -132,6 +132,10 @@ final class MachineVerb implements Callable<Integer> {
             () -> new TypeConversionException("give 1 to 999999 and s, m, h or d, such as 30s"));
   }
 
+  boolean isQuery() {
+    return method.isQuery();
+  }
+
   private Optional<Duration> waitTime() {
     return Optional.ofNullable(spec.findOption(WAIT)).map(OptionSpec::getValue);
   }
@@ -158,8 +162,9 @@ final class MachineVerb implements Callable<Integer> {
         print(
             kind,
             outcome,
-            requestId == null ? "ask again" : RepeatAdvice.of(client, requestId),
+            requestId == null ? "ask again" : RepeatAdvice.of(client, requestId, request),
             console);
+        RepeatAdvice.afterRetry(kind, request).ifPresent(console::complain);
       }
       return outcome.hasTimedOut() ? ExitCodes.RETRY : ExitCodes.of(kind);
     } catch (NoClusterException fault) {

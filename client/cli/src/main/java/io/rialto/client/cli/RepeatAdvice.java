@@ -1,22 +1,45 @@
 package io.rialto.client.cli;
 
+import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import java.util.Optional;
 
-/** What to do about a command of unknown outcome. Its request id only protects it for a while. */
+/**
+ * What to do about a command of unknown outcome. Its request id only protects it for a while, and a
+ * run that was given the id cannot know when the first run with that id started.
+ */
 final class RepeatAdvice {
+  /** One rule for the help and for messages. */
+  static final String RULE = "must end within nine minutes of the start of the first run";
+
+  private static final String OTHERWISE =
+      ", or the command could be applied twice. After that, read the account or the audit log";
 
   private RepeatAdvice() {}
 
-  static String of(RialtoClient client, String requestId) {
+  static String of(RialtoClient client, String requestId, RequestOptions request) {
     long minutes = client.safeToRepeatFor(requestId).toMinutes();
-    return minutes == 0
-        ? "do not run it again: its request id is about to expire, and it could be applied twice."
-            + " Read the account or the audit log to learn the outcome"
-        : "run it again with --request-id "
-            + requestId
-            + " to learn it; it is applied once if that run ends within 10 minutes of the first"
-            + " (at most "
-            + minutes
-            + " from now)";
+    if (minutes == 0) {
+      return "do not run it again: its request id is about to expire, and it could be applied twice."
+          + " Read the account or the audit log to learn the outcome";
+    }
+    return "run it again with --request-id "
+        + requestId
+        + " to learn it. That run "
+        + (request.id().isPresent()
+            ? RULE + " with this id"
+            : "must end within " + minutes + (minutes == 1 ? " minute" : " minutes") + " from now")
+        + OTHERWISE;
+  }
+
+  /** That this run did nothing says nothing about an earlier run with the same id. */
+  static Optional<String> afterRetry(CommandResult.Kind kind, RequestOptions request) {
+    return request
+        .id()
+        .filter(id -> kind == CommandResult.Kind.RETRY)
+        .map(
+            id ->
+                "if an earlier run with --request-id %s had an unknown outcome, it still has. The next run %s%s"
+                    .formatted(id, RULE, OTHERWISE));
   }
 }

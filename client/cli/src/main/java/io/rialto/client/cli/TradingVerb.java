@@ -214,7 +214,8 @@ final class TradingVerb implements Callable<Integer> {
       if (json) {
         console.printJson(ReplyJson.of(command, requestId, result));
       } else {
-        new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId));
+        new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId, request));
+        RepeatAdvice.afterRetry(result.kind(), request).ifPresent(console::complain);
       }
       if (!result.reply().getWarning().isEmpty()) {
         console.complain(

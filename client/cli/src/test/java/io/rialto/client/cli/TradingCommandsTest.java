@@ -209,7 +209,27 @@ class TradingCommandsTest {
         CommandLineRun.onVirtualTime(
             node, "add", "alice", "5", "--deadline", "1", "--request-id", "again");
     assertThat(unknown.exitCode()).isEqualTo(4);
-    assertThat(unknown.error()).contains("outcome unknown", "--request-id again");
+    assertThat(unknown.error())
+        .as("this may be a repeat, so the time is counted from the first run")
+        .contains("outcome unknown", "--request-id again", "nine minutes of the start of the first")
+        .doesNotContain("from now");
+  }
+
+  @Test
+  void aFirstRunSaysHowLongItsNewRequestIdIsSafe() {
+    node.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
+    CommandLineRun run =
+        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--deadline", "150");
+    assertThat(run.error()).contains("That run must end within 6 minutes from now");
+  }
+
+  @Test
+  void aRepeatThatDidNothingDoesNotSettleTheFirstRun() {
+    node.refusal = () -> ScriptedLog.refusal(ResultCode.OVERLOADED);
+    CommandLineRun run =
+        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--request-id", "again");
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.error()).contains("it still has", "nine minutes of the start of the first");
   }
 
   @Test
