@@ -728,6 +728,9 @@
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <!-- As the launcher sets it. -->
               <LANGUAGE>C</LANGUAGE>
+              <!-- No test reaches a developer's own cluster. -->
+              <RIALTO_ENDPOINTS/>
+              <RIALTO_TLS/>
             </environmentVariables>
             <forkCount>${unitTestProcesses}</forkCount>
             <properties>
@@ -761,6 +764,9 @@
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <!-- As the launcher sets it. -->
               <LANGUAGE>C</LANGUAGE>
+              <!-- No test reaches a developer's own cluster. -->
+              <RIALTO_ENDPOINTS/>
+              <RIALTO_TLS/>
               <RIALTO_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_JVM_OPTIONS>
               <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
             </environmentVariables>

@@ -12,6 +12,8 @@ import io.rialto.chaos.check.CheckVerb;
 import io.rialto.chaos.demo.DemoVerb;
 import io.rialto.chaos.prove.ProveVerb;
 import io.rialto.chaos.run.cli.ChaosVerb;
+import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.ClusterVariables;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ShortUsageErrors;
@@ -78,11 +80,21 @@ public final class RialtoMain implements Runnable {
   }
 
   private static int parseAndRun(CommandLine line, String... arguments) {
-    return line.execute(OptionFiles.resolve(line, arguments));
+    return variables().applyTo(line).execute(OptionFiles.resolve(line, arguments));
+  }
+
+  private static ClusterVariables variables() {
+    return new ClusterVariables(System.getenv(), Checkout.root());
   }
 
   private static Optional<MachineJar> machineMeant(String... arguments) {
-    return MachineVerbs.meant(List.of(SavedText.withOptionFiles(arguments)));
+    List<String> words = List.of(SavedText.withOptionFiles(arguments));
+    // A local cluster's state machine says nothing about the cluster that a variable names.
+    boolean isElsewhere =
+        variables().chooseFor(words)
+            && words.stream().noneMatch(word -> word.startsWith("--machine"));
+    String verb = words.get(words.get(0).equals("call") && words.size() > 1 ? 1 : 0);
+    return MachineVerbs.meant(words).filter(machine -> !isElsewhere || has(machine, verb));
   }
 
   /** They are looked up last, so that none hides a custom state machine's method. */
@@ -106,11 +118,12 @@ public final class RialtoMain implements Runnable {
     if (!Subcommands.yields(verb)) {
       return Optional.empty();
     }
-    return machineMeant(arguments)
-        .filter(
-            machine ->
-                MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb))
-                    || machine.tools().stream().anyMatch(tool -> tool.name().equals(verb)));
+    return machineMeant(arguments).filter(machine -> has(machine, verb));
+  }
+
+  private static boolean has(MachineJar machine, String verb) {
+    return MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb))
+        || machine.tools().stream().anyMatch(tool -> tool.name().equals(verb));
   }
 
   private static int executeOf(MachineJar machine, CommandLine whole, String... arguments) {

@@ -99,7 +99,7 @@ abstract class AccessCall {
 
   /** Where tokens for this cluster are kept. */
   LogInFile logIns() throws IOException {
-    return LogInFile.of(place.name());
+    return place.logins();
   }
 
   String consoleUrl() throws IOException {

@@ -29,19 +29,21 @@ public final class ClusterPlace {
         paramLabel = "HOST:PORT",
         split = ",",
         splitSynopsisLabel = ",",
-        description = "Client addresses of one or more nodes, separated by commas.")
+        description =
+            "Client addresses of one or more nodes, separated by commas (default: RIALTO_ENDPOINTS, except for a server).")
     private List<String> endpoints = List.of();
 
     @Option(
         names = "--tls",
         paramLabel = "DIR",
-        description = "The directory that contains nodes-ca.crt, if the nodes use TLS.")
+        description =
+            "The directory that contains nodes-ca.crt, if the nodes use TLS (default: RIALTO_TLS, except for a server).")
     private Path tls;
   }
 
-  /** What log-ins of this cluster are kept under ({@link LogInFile}). */
-  String name() throws IOException {
-    return named.endpoints.isEmpty() ? file().clusterId() : LogInFile.name(named.endpoints);
+  /** Where the logins for this cluster are kept. */
+  LogInFile logins() throws IOException {
+    return named.endpoints.isEmpty() ? LogInFile.of(file()) : LogInFile.of(named.endpoints);
   }
 
   /**
@@ -82,7 +84,7 @@ public final class ClusterPlace {
    * @throws IOException if there is no such cluster or log-in, with a message fit for users
    */
   public ClientOptions options(String user) throws IOException {
-    return options().withToken(LogInFile.of(name()).token(user));
+    return options().withToken(logins().token(user));
   }
 
   /** How to reach it without a log-in. */

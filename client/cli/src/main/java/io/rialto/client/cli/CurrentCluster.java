@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -40,6 +41,17 @@ public final class CurrentCluster {
       throw new IOException(
           pointer + " cannot be read: " + unreadable.getMessage() + ". Move it away", unreadable);
     }
+  }
+
+  /** The current cluster, or else the latest that was started and not stopped, if it exists. */
+  static Optional<Path> any(Path root) throws IOException {
+    List<Path> candidates = new ArrayList<>(started(root));
+    if (Files.exists(pointer(root))) {
+      candidates.add(directory(root));
+    }
+    return candidates.stream()
+        .filter(directory -> Files.exists(directory.resolve(ClusterFile.NAME)))
+        .reduce((earlier, later) -> later);
   }
 
   private static String noneIsCurrent(Path root) throws IOException {

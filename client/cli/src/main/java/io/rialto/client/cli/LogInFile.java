@@ -10,12 +10,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The log-ins that somebody has for a cluster: tokens by user, in a file below the home directory
- * that nobody else can read.
+ * that nobody else can read. Nodes that were started by hand have a file for each endpoint: their
+ * cluster id would not do, since many clusters share one. The file with the latest login counts.
  */
 public final class LogInFile {
 
@@ -27,10 +32,11 @@ public final class LogInFile {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-  private final Path file;
+  private final List<Path> files;
 
-  private LogInFile(Path file) {
-    this.file = file;
+  private LogInFile(Stream<String> names) {
+    Path folder = Home.folder().resolve("logins");
+    files = names.distinct().sorted().map(name -> folder.resolve(name + ".json")).toList();
   }
 
   /**
@@ -45,18 +51,18 @@ public final class LogInFile {
   /**
    * The same for a cluster whose nodes were started by hand.
    *
-   * @param endpoints host:port of some of them; log-ins are known by the first
+   * @param endpoints host:port of some of them; a login is looked up under each of them
    * @param tls where their nodes-ca.crt is; null if they speak plain text
    * @throws IOException if the file cannot be read, with a message fit for users
    */
   public static ClientOptions options(List<String> endpoints, Path tls) throws IOException {
-    String token = of(name(endpoints)).token(null);
+    String token = of(endpoints).token(null);
     return ClientOptions.of(endpoints).withTls(tls).withToken(token);
   }
 
-  /** What log-ins of a cluster are kept under that has no file. */
-  static String name(List<String> endpoints) {
-    return endpoints.get(0).replaceAll("[^A-Za-z0-9.-]", "_");
+  /** The logins for a cluster that has no file. */
+  static LogInFile of(List<String> endpoints) {
+    return new LogInFile(endpoints.stream().map(one -> one.replaceAll("[^A-Za-z0-9.-]", "_")));
   }
 
   public static LogInFile of(ClusterFile cluster) {
@@ -64,7 +70,7 @@ public final class LogInFile {
   }
 
   static LogInFile of(String cluster) {
-    return new LogInFile(Home.folder().resolve("logins").resolve(cluster + ".json"));
+    return new LogInFile(Stream.of(cluster));
   }
 
   /**
@@ -77,13 +83,18 @@ public final class LogInFile {
     if (user == null && given != null) {
       return given;
     }
-    ObjectNode kept = read();
-    String whose = user == null ? kept.path(LATEST).asText() : storedName(kept, user);
-    String token = kept.path(TOKENS).path(whose).asText();
-    if (token.isEmpty() && user != null) {
+    for (ObjectNode kept : newestFirst()) {
+      String whose = user == null ? kept.path(LATEST).asText() : storedName(kept, user);
+      String token = kept.path(TOKENS).path(whose).asText();
+      // After a logout, nobody else's login takes its place.
+      if (user == null || !token.isEmpty()) {
+        return token;
+      }
+    }
+    if (user != null) {
       throw new IOException(user + " has not logged in: ./rialto login " + user);
     }
-    return token;
+    return "";
   }
 
   /** Logins ignore case, and are stored under the user's exact name. */
@@ -99,32 +110,55 @@ public final class LogInFile {
 
   /** Keeps the token of a user, who is the latest now. */
   public void put(String user, String token) throws IOException {
-    ObjectNode kept = read();
-    kept.put(LATEST, user).withObject("/" + TOKENS).put(user, token);
-    write(kept);
+    for (Path file : files) {
+      ObjectNode kept = read(file);
+      kept.put(LATEST, user).withObject("/" + TOKENS).put(user, token);
+      write(file, kept);
+    }
   }
 
   void remove(String user) throws IOException {
-    ObjectNode kept = read();
-    String name = storedName(kept, user);
-    kept.withObject("/" + TOKENS).remove(name);
-    if (kept.path(LATEST).asText().equals(name)) {
-      kept.remove(LATEST);
+    for (Path file : oldestFirst()) {
+      FileTime lastLogin = Files.getLastModifiedTime(file);
+      ObjectNode kept = read(file);
+      String name = storedName(kept, user);
+      kept.withObject("/" + TOKENS).remove(name);
+      if (kept.path(LATEST).asText().equals(name)) {
+        kept.remove(LATEST);
+      }
+      write(file, kept);
+      Files.setLastModifiedTime(file, lastLogin);
     }
-    write(kept);
   }
 
   /** Forgets all log-ins: the cluster is gone. */
   public void delete() throws IOException {
-    DurableFiles.delete(file);
+    for (Path file : files) {
+      DurableFiles.delete(file);
+    }
   }
 
   /** Who logged in last; empty if nobody did. */
   String latest() throws IOException {
-    return read().path(LATEST).asText();
+    return newestFirst().stream().findFirst().map(kept -> kept.path(LATEST).asText()).orElse("");
   }
 
-  private ObjectNode read() throws IOException {
+  private List<Path> oldestFirst() {
+    return files.stream()
+        .filter(file -> !Files.notExists(file))
+        .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
+        .toList();
+  }
+
+  private List<ObjectNode> newestFirst() throws IOException {
+    List<ObjectNode> all = new ArrayList<>();
+    for (Path file : oldestFirst()) {
+      all.add(0, read(file));
+    }
+    return all;
+  }
+
+  private static ObjectNode read(Path file) throws IOException {
     try {
       return JSON.readValue(Files.readString(file), ObjectNode.class);
     } catch (NoSuchFileException none) {
@@ -134,7 +168,7 @@ public final class LogInFile {
     }
   }
 
-  private void write(ObjectNode kept) throws IOException {
+  private static void write(Path file, ObjectNode kept) throws IOException {
     DurableFiles.writePrivate(file, JSON.writeValueAsString(kept) + "\n");
   }
 }

@@ -24,14 +24,15 @@ final class NodesByHand {
       splitSynopsisLabel = ",",
       description =
           "Client addresses of one or more nodes, separated by commas. Use this for a"
-              + " cluster that was not started by cluster up.")
+              + " cluster that was not started by cluster up (default: RIALTO_ENDPOINTS).")
   private List<String> endpoints = List.of();
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
       description =
-          "With --endpoints: the directory that contains nodes-ca.crt, if the nodes use" + " TLS.")
+          "With --endpoints: the directory that contains nodes-ca.crt, if the nodes use TLS"
+              + " (default: RIALTO_TLS).")
   private Path tls;
 
   /**
