@@ -111,8 +111,7 @@ class SecureClusterIT {
     Path other = tls.path().resolveSibling("other-tls");
     cli.ok("certs", other.toString());
     return TlsChannelCredentials.newBuilder()
-        .keyManager(
-            other.resolve(TlsFolder.NODE).toFile(), other.resolve(TlsFolder.NODE_KEY).toFile())
+        .keyManager(NodeCertificates.of(new TlsFolder(other)).keyManager())
         .trustManager(tls.path().resolve(TlsFolder.NODES_AUTHORITY).toFile())
         .build();
   }

@@ -21,12 +21,14 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -34,8 +36,11 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -48,6 +53,11 @@ public final class CertificateMaker {
 
   /** Clocks differ. */
   private static final Duration BEGIN_BEFORE = Duration.ofHours(1);
+
+  private static final String NODES = "Rialto nodes";
+  private static final String CLIENTS = "Rialto clients";
+  private static final String CONSOLE = "Rialto console";
+  private static final int NAME_SUFFIX_BYTES = 6;
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -78,8 +88,8 @@ public final class CertificateMaker {
     CertificateMaker maker = new CertificateMaker(folder);
     try {
       maker.requireOwnNode();
-      Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes");
-      maker.authority(TlsFolder.CLIENTS_AUTHORITY, "Rialto clients");
+      Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, NODES);
+      maker.authority(TlsFolder.CLIENTS_AUTHORITY, CLIENTS);
       maker.node(nodes, hosts, life);
     } catch (GeneralSecurityException | OperatorCreationException e) {
       throw failed(e);
@@ -122,13 +132,15 @@ public final class CertificateMaker {
     CertificateMaker maker = new CertificateMaker(folder);
     Path own = folder.resolve("client-" + user.replaceAll("[^A-Za-z0-9._-]", "_"));
     try {
-      Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes");
-      Authority clients = maker.authority(TlsFolder.CLIENTS_AUTHORITY, "Rialto clients");
+      Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, NODES);
+      Authority clients = maker.authority(TlsFolder.CLIENTS_AUTHORITY, CLIENTS);
       OwnPairs.require(
           own.resolve(TlsFolder.CLIENT),
           own.resolve(TlsFolder.CLIENT_KEY),
           old ->
-              old.getIssuerX500Principal().equals(clients.certificate().getSubjectX500Principal()));
+              isIssuedBy(CLIENTS, old)
+                  || old.getIssuerX500Principal()
+                      .equals(clients.certificate().getSubjectX500Principal()));
       KeyPair pair = pair();
       X500Name subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, user).build();
       X509v3CertificateBuilder made =
@@ -154,9 +166,9 @@ public final class CertificateMaker {
       OwnPairs.require(
           folder.resolve(TlsFolder.CONSOLE),
           folder.resolve(TlsFolder.CONSOLE_KEY),
-          old -> old.getIssuerX500Principal().getName().equals("CN=Rialto console"));
+          old -> isIssuedBy(CONSOLE, old));
       KeyPair pair = pair();
-      X500Name own = new X500Name("CN=Rialto console");
+      X500Name own = uniqueName(CONSOLE);
       X509v3CertificateBuilder made = builder(own, own, pair, LEAF_LIFE);
       made.addExtension(
           Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
@@ -173,8 +185,7 @@ public final class CertificateMaker {
     CertificateMaker maker = new CertificateMaker(folder);
     try {
       maker.requireOwnNode();
-      maker.node(
-          maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes"), hosts(folder), LEAF_LIFE);
+      maker.node(maker.authority(TlsFolder.NODES_AUTHORITY, NODES), hosts(folder), LEAF_LIFE);
     } catch (GeneralSecurityException | OperatorCreationException e) {
       throw failed(e);
     }
@@ -199,6 +210,18 @@ public final class CertificateMaker {
         folder.resolve(TlsFolder.NODE),
         folder.resolve(TlsFolder.NODE_KEY),
         old -> old.getSubjectX500Principal().getName().equals("CN=Rialto node"));
+  }
+
+  /** OpenSSL tries only the first CA of a name, so two in one file must have different names. */
+  private static X500Name uniqueName(String kind) {
+    byte[] suffix = new byte[NAME_SUFFIX_BYTES];
+    RANDOM.nextBytes(suffix);
+    return new X500Name("CN=" + kind + " " + HexFormat.of().formatHex(suffix));
+  }
+
+  /** The names of releases up to 0.4.0 have no suffix. */
+  private static boolean isIssuedBy(String kind, X509Certificate certificate) {
+    return certificate.getIssuerX500Principal().getName().matches("CN=" + kind + "( [0-9a-f]+)?");
   }
 
   private static IOException failed(Exception why) {
@@ -229,7 +252,7 @@ public final class CertificateMaker {
               + ": put the certificate back, or use another folder");
     }
     KeyPair pair = pair();
-    X500Name own = new X500Name("CN=" + subject);
+    X500Name own = uniqueName(subject);
     X509v3CertificateBuilder made = builder(own, own, pair, AUTHORITY_LIFE);
     made.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
     made.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
@@ -258,10 +281,19 @@ public final class CertificateMaker {
   /** What an authority is to sign that signs nothing itself. */
   private static X509v3CertificateBuilder leaf(
       Authority authority, X500Name subject, KeyPair pair, Duration life, KeyPurposeId... purposes)
-      throws IOException {
+      throws IOException, GeneralSecurityException {
     X500Name issuer =
         X500Name.getInstance(authority.certificate().getSubjectX500Principal().getEncoded());
     X509v3CertificateBuilder made = builder(issuer, subject, pair, life);
+    SubjectKeyIdentifier issuerKey =
+        SubjectKeyIdentifier.fromExtensions(
+            new JcaX509CertificateHolder(authority.certificate()).getExtensions());
+    if (issuerKey != null) {
+      made.addExtension(
+          Extension.authorityKeyIdentifier,
+          false,
+          new AuthorityKeyIdentifier(issuerKey.getKeyIdentifier()));
+    }
     made.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
     made.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
     return made;
@@ -285,15 +317,20 @@ public final class CertificateMaker {
   }
 
   private static X509v3CertificateBuilder builder(
-      X500Name issuer, X500Name subject, KeyPair pair, Duration life) {
+      X500Name issuer, X500Name subject, KeyPair pair, Duration life)
+      throws IOException, GeneralSecurityException {
     Instant begin = Instant.now().minus(BEGIN_BEFORE);
     return new JcaX509v3CertificateBuilder(
-        issuer,
-        new BigInteger(127, RANDOM),
-        Date.from(begin),
-        Date.from(begin.plus(life)),
-        subject,
-        pair.getPublic());
+            issuer,
+            new BigInteger(127, RANDOM),
+            Date.from(begin),
+            Date.from(begin.plus(life)),
+            subject,
+            pair.getPublic())
+        .addExtension(
+            Extension.subjectKeyIdentifier,
+            false,
+            new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
   }
 
   private static X509Certificate signed(X509v3CertificateBuilder made, PrivateKey key)

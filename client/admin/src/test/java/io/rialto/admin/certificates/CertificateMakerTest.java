@@ -236,9 +236,7 @@ class CertificateMakerTest {
   /** Knows the service, and shows a certificate of an authority that the service does not know. */
   private ChannelCredentials stranger() throws IOException {
     return TlsChannelCredentials.newBuilder()
-        .keyManager(
-            strangers.path().resolve(TlsFolder.NODE).toFile(),
-            strangers.path().resolve(TlsFolder.NODE_KEY).toFile())
+        .keyManager(NodeCertificates.of(strangers).keyManager())
         .trustManager(ours.path().resolve(TlsFolder.NODES_AUTHORITY).toFile())
         .build();
   }
