@@ -79,6 +79,17 @@ class GatewayCertificateIT {
   }
 
   @Test
+  void aClientCannotResumeASessionOfTheFormerCertificate() throws Exception {
+    SSLContext former = trustingTheFile();
+    assertThat(get(former, "localhost")).startsWith("HTTP/1.1 200");
+
+    CertificateMaker.makeForConsole(folder, NAMES);
+    certificate.reload();
+
+    assertThatThrownBy(() -> get(former, "localhost")).isInstanceOf(SSLHandshakeException.class);
+  }
+
+  @Test
   void unfitFilesAreRefusedUntilTheyAreFixed() throws Exception {
     SSLContext former = trustingTheFile();
     byte[] formerKey = Files.readAllBytes(folder.resolve(TlsFolder.CONSOLE_KEY));

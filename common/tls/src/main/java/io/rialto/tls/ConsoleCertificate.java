@@ -32,7 +32,7 @@ public final class ConsoleCertificate {
   /** For a server's port. New connections get the certificate in use. */
   public SSLContext context() throws IOException {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
+      SSLContext context = SSLContext.getInstance("TLS", FullHandshakes.PROVIDER);
       context.init(new KeyManager[] {own}, null, null);
       return context;
     } catch (GeneralSecurityException e) {

@@ -2,21 +2,17 @@ package io.rialto.tls;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.TlsServerCredentials;
-import io.grpc.TlsServerCredentials.ClientAuth;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
+import io.netty.handler.ssl.ClientAuth;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,17 +29,17 @@ import javax.net.ssl.TrustManager;
  */
 public final class NodeCertificates {
 
-  private static final Duration REFUSAL_EVERY = Duration.ofMinutes(1);
-
   private final TlsFolder folder;
   private final AdvancedTlsX509KeyManager own = new AdvancedTlsX509KeyManager();
   private final AdvancedTlsX509TrustManager nodes =
       TlsFolder.trust(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION);
   private final AdvancedTlsX509TrustManager everybody =
       TlsFolder.trust(Verification.CERTIFICATE_ONLY_VERIFICATION);
-  private final TrustManager peers = new PeerTrustManager(() -> nodes, this::admits);
-  private final AtomicReference<Instant> refusalToldAt = new AtomicReference<>(Instant.MIN);
-  private volatile Consumer<String> refusals = line -> {};
+  private final PeerRefusals refusals = new PeerRefusals(() -> this.inUse.nodes());
+  private final TrustManager peers =
+      new ReportingTrustManager(
+          new PeerTrustManager(() -> nodes, chain -> this.policy.judge(chain, this.inUse)),
+          refusals);
   private volatile PeerPolicy policy;
   private volatile NodeCredentials inUse;
   private volatile boolean isReloadFailed;
@@ -96,7 +92,7 @@ public final class NodeCertificates {
    * {@link #stopWatching}.
    *
    * @param alarm is told, a line at a time, when they cannot be used, every day from 30 days before
-   *     the node's certificate ends, and once a minute at most of a refused peer
+   *     the node's certificate ends, and once a minute at most of each refused peer
    */
   public NodeCertificates watched(Consumer<String> alarm) {
     return watched(alarm, List.of());
@@ -108,7 +104,7 @@ public final class NodeCertificates {
    * @param hosts as {@link #reload} takes them
    */
   public NodeCertificates watched(Consumer<String> alarm, Collection<String> hosts) {
-    refusals = alarm;
+    refusals.logTo(alarm);
     inUse.fault().ifPresent(alarm);
     watch = new RenewalWatch(folder.file(TlsFolder.NODE), () -> reload(hosts), this::end, alarm);
     watch.start();
@@ -172,25 +168,18 @@ public final class NodeCertificates {
 
   /** For calls to nodes and quote proxies, which are shown that a node calls. */
   public ChannelCredentials toNodes() {
-    return TlsChannelCredentials.newBuilder().keyManager(own).trustManager(nodes).build();
+    return GrpcCredentials.client(Optional.of(own), peers);
   }
 
   /** For a port to which nodes alone can connect. */
   public ServerCredentials forNodes() {
-    return TlsServerCredentials.newBuilder()
-        .keyManager(own)
-        .trustManager(peers)
-        .clientAuth(ClientAuth.REQUIRE)
-        .build();
+    return GrpcCredentials.server(own, peers, ClientAuth.REQUIRE);
   }
 
   /** For a port to which anybody can connect; a certificate of a stranger is refused. */
   public ServerCredentials forEverybody() {
-    return TlsServerCredentials.newBuilder()
-        .keyManager(own)
-        .trustManager(everybody)
-        .clientAuth(ClientAuth.OPTIONAL)
-        .build();
+    return GrpcCredentials.server(
+        own, new ReportingTrustManager(everybody, refusals), ClientAuth.OPTIONAL);
   }
 
   /** Whether the other side of a connection has shown a node's certificate. */
@@ -206,20 +195,9 @@ public final class NodeCertificates {
         .orElse(Peer.NO_NODE);
   }
 
-  /** A failed handshake tells the peer no reason, so the log does. */
-  private boolean admits(X509Certificate[] chain) {
-    Peer peer = policy.judge(chain, inUse);
-    if (peer.isNode()) {
-      return true;
-    }
-    Instant now = Instant.now();
-    Instant told = refusalToldAt.get();
-    if (!peer.advice().isEmpty()
-        && now.isAfter(told.plus(REFUSAL_EVERY))
-        && refusalToldAt.compareAndSet(told, now)) {
-      refusals.accept("a peer is refused: " + peer.advice());
-    }
-    return false;
+  /** The peers whose certificates have failed a handshake in the last minute. */
+  public List<RefusedPeer> refusedPeers() {
+    return refusals.recent();
   }
 
   /** Whom the client's certificate names that the other side has shown; empty if it has none. */

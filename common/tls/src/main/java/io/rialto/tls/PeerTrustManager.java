@@ -3,7 +3,7 @@ package io.rialto.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -14,16 +14,20 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class PeerTrustManager extends X509ExtendedTrustManager {
   private final Supplier<X509ExtendedTrustManager> ca;
-  private final Predicate<X509Certificate[]> isNode;
+  private final Function<X509Certificate[], Peer> judge;
 
-  PeerTrustManager(Supplier<X509ExtendedTrustManager> ca, Predicate<X509Certificate[]> isNode) {
+  PeerTrustManager(Supplier<X509ExtendedTrustManager> ca, Function<X509Certificate[], Peer> judge) {
     this.ca = ca;
-    this.isNode = isNode;
+    this.judge = judge;
   }
 
   private void requireNode(X509Certificate[] chain) throws CertificateException {
-    if (!isNode.test(chain)) {
-      throw new CertificateException(chain[0].getSubjectX500Principal() + " is no node");
+    Peer peer = judge.apply(chain);
+    if (!peer.isNode()) {
+      throw new CertificateException(
+          peer.advice().isEmpty()
+              ? "its certificate is not valid for a server, as a node's must be"
+              : peer.advice());
     }
   }
 

@@ -1,7 +1,6 @@
 package io.rialto.tls;
 
 import io.grpc.ChannelCredentials;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
@@ -91,10 +90,9 @@ public record TlsFolder(Path path) {
     } catch (GeneralSecurityException e) {
       throw unusable(NODES_AUTHORITY, e);
     }
-    TlsChannelCredentials.Builder client =
-        TlsChannelCredentials.newBuilder()
-            .trustManager(new PeerTrustManager(() -> reloaded(nodes), chain -> false));
-    return hasClient() ? client.keyManager(client()).build() : client.build();
+    return GrpcCredentials.client(
+        hasClient() ? Optional.of(client()) : Optional.empty(),
+        new PeerTrustManager(() -> reloaded(nodes), chain -> Peer.NO_NODE));
   }
 
   private AdvancedTlsX509TrustManager reloaded(AdvancedTlsX509TrustManager nodes) {

@@ -109,6 +109,7 @@ public final class Node implements AutoCloseable {
         new ClusterService(
             raft,
             membership,
+            directory.transport(),
             admission.bootstrap(),
             admission::waitsFor,
             this::currentHealth,

@@ -174,6 +174,7 @@ public record ClusterReport(
     return Stream.of(
             fullDisk.stream(),
             peers().addressWarnings().stream(),
+            peers().certificateWarnings().stream(),
             nodes.stream()
                 .filter(Node::distant)
                 .flatMap(node -> peers().unadvertised(node.id(), node.endpoint()).stream()))

@@ -5,6 +5,7 @@ import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.Problem;
+import io.rialto.proto.cluster.RefusedPeer;
 import io.rialto.proto.cluster.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +56,18 @@ record PeerFindings(List<NodeStatus> statuses) {
         .filter(voter -> voter.getValue().size() > 1)
         .map(voter -> warning(voter.getKey(), voter.getValue()))
         .toList();
+  }
+
+  /** One sentence for each peer that a node has refused for its certificate. */
+  List<String> certificateWarnings() {
+    return statuses.stream()
+        .flatMap(node -> node.getRefusedPeersList().stream().map(peer -> refusal(node, peer)))
+        .toList();
+  }
+
+  private static String refusal(NodeStatus node, RefusedPeer refused) {
+    String id = refused.getNodeId().isEmpty() ? "" : refused.getNodeId() + " at ";
+    return node.getNodeId() + " has refused " + id + refused.getPeer() + ": " + refused.getReason();
   }
 
   /** A warning if a node was reached at an address that no member list has for it. */

@@ -13,6 +13,7 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Problem;
+import io.rialto.proto.cluster.RefusedPeer;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
@@ -348,6 +349,14 @@ final class ClusterReportText {
           .put("raftEndpoint", link.getRaftEndpoint())
           .put("reached", link.getReached())
           .put("error", link.getError().isEmpty() ? null : link.getError());
+    }
+    ArrayNode refusedPeers = json.putArray("refusedPeers");
+    for (RefusedPeer refused : status.getRefusedPeersList()) {
+      refusedPeers
+          .addObject()
+          .put("id", refused.getNodeId().isEmpty() ? null : refused.getNodeId())
+          .put("peer", refused.getPeer())
+          .put("reason", refused.getReason());
     }
     if (status.hasMachine()) {
       json.put("machineDigest", status.getMachine().getDigest());

@@ -116,6 +116,25 @@ class ClusterReportTextTest {
   }
 
   @Test
+  void aPeerThatIsRefusedForItsCertificateIsNamedThoughItDoesNotAnswer() {
+    NodeStatus.Builder leader = voter("n1").setRole(Role.LEADER);
+    leader.addRefusedPeersBuilder().setNodeId("n2").setPeer("h:2").setReason("it has expired");
+    leader.addRefusedPeersBuilder().setPeer("proxy:4").setReason("it has expired");
+    ClusterReport report =
+        report(Optional.of("n1"), node("n1", leader.build()), silent(Kind.CERTIFICATE_EXPIRED));
+
+    assertThat(ClusterReportText.table(report))
+        .contains(
+            "warning: n1 has refused n2 at h:2: it has expired",
+            "warning: n1 has refused proxy:4: it has expired");
+    assertThat(ClusterReportText.json(report).at("/nodes/0/refusedPeers"))
+        .hasToString(
+            """
+            [{"id":"n2","peer":"h:2","reason":"it has expired"},\
+            {"id":null,"peer":"proxy:4","reason":"it has expired"}]""");
+  }
+
+  @Test
   void addressesThatDifferWarnAndOnlyAFailedCheckIsUnhealthy() {
     ClusterReport.Node released = node("n2", voter("n2").build());
     NodeStatus.Builder leader = voter("n1").setRole(Role.LEADER);

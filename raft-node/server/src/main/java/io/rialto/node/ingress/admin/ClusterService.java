@@ -15,6 +15,7 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Problem;
+import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
@@ -70,6 +71,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final RaftNode node;
   private final Membership membership;
+  private final Transport transport;
   private final Bootstrap bootstrap;
   private final Supplier<String> waits;
   private final Supplier<Health> health;
@@ -84,12 +86,14 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public ClusterService(
       RaftNode node,
       Membership membership,
+      Transport transport,
       Bootstrap bootstrap,
       Supplier<String> waits,
       Supplier<Health> health,
       HostReader host) {
     this.node = node;
     this.membership = membership;
+    this.transport = transport;
     this.bootstrap = bootstrap;
     this.waits = waits;
     this.health = health;
@@ -397,6 +401,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setCommit(BUILD.commit())
             .setHost(host.read())
             .addAllPeerLinks(node.peerLinks())
+            .addAllRefusedPeers(RefusedPeers.of(transport, membership))
             .addAllNotReadyReasons(now.notLive())
             .addAllNotReadyReasons(now.notReady())
             .setWaits(reason == null ? "" : reason);

@@ -1,6 +1,8 @@
 package io.rialto.node.ingress.peers;
 
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.CertificateFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.sequencer.ClockVerdict;
@@ -10,6 +12,8 @@ import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,10 +38,18 @@ public final class ClockWatch {
   private final NodeClock clock;
   private final PeerClocks peers;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+
+  /** The warning that was logged for each node that has not been read since. */
+  private final Map<String, String> refusals = new ConcurrentHashMap<>();
+
+  /** The nodes that have not taken this one for a node, on the connection that is open. */
+  private final Set<String> denying = ConcurrentHashMap.newKeySet();
+
   private volatile BooleanSupplier isBusy = () -> false;
   private volatile BiConsumer<String, ClockReading> onReading = (node, reading) -> {};
   private volatile ClockVerdict announced = ClockVerdict.UNKNOWN;
   private long lastRoundNanos;
+  private long lastReplacementNanos;
 
   public ClockWatch(Leaders leaders, NodeConnections connections, NodeClock clock) {
     this.leaders = leaders;
@@ -58,6 +70,7 @@ public final class ClockWatch {
     isBusy = busy;
     onReading = listener;
     lastRoundNanos = clock.nanos() - TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
+    lastReplacementNanos = lastRoundNanos;
     thread.scheduleWithFixedDelay(
         this::readIfDue, 0, Limits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -81,11 +94,24 @@ public final class ClockWatch {
 
   private void readIfDue() {
     long nowNanos = clock.nanos();
+    replaceDeniedConnections(nowNanos);
     boolean due =
         nowNanos - lastRoundNanos >= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
     if (due || isBusy.getAsBoolean() || verdict(clock.millis()) == ClockVerdict.UNKNOWN) {
       lastRoundNanos = nowNanos;
       leaders.others().forEach(this::read);
+    }
+  }
+
+  /** The readings would otherwise keep such a connection open after the files are fixed. */
+  private void replaceDeniedConnections(long nowNanos) {
+    if (nowNanos - lastReplacementNanos
+        >= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS)) {
+      lastReplacementNanos = nowNanos;
+      for (String other : List.copyOf(denying)) {
+        denying.remove(other);
+        connections.replace(other);
+      }
     }
   }
 
@@ -116,6 +142,9 @@ public final class ClockWatch {
     @Override
     public void onNext(ClockReading reading) {
       peers.read(other, reading.getTimeMillis(), sentNanos);
+      if (refusals.remove(other) != null) {
+        LOG.info("the clock of {} can be read again", other);
+      }
       announce();
       onReading.accept(other, reading);
     }
@@ -123,7 +152,17 @@ public final class ClockWatch {
     @Override
     public void onError(Throwable failure) {
       underWay.remove(other);
-      LOG.debug("the clock of {} could not be read", other, failure);
+      Status status = Status.fromThrowable(failure);
+      Optional<String> refusal = CertificateFailure.of(failure);
+      if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+        denying.add(other);
+        refusal = Optional.of("it refuses this node's certificate: " + status.getDescription());
+      }
+      if (refusal.isPresent() && !refusal.get().equals(refusals.put(other, refusal.get()))) {
+        LOG.warn("cannot read the clock of {}: {}", other, refusal.get());
+      } else {
+        LOG.debug("the clock of {} could not be read", other, failure);
+      }
     }
 
     @Override

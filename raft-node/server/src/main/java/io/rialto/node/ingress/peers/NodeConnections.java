@@ -67,15 +67,25 @@ public final class NodeConnections implements AutoCloseable {
    * Leaders#others}.
    */
   void reconnect(String otherId) {
-    List<ManagedChannel> channels = new ArrayList<>(List.of(peer(otherId)));
-    synchronized (this) {
-      ForwardingChannels toOther = lines.get(leaders.endpoint(otherId));
-      if (toOther != null) {
-        channels.addAll(toOther.channels());
-      }
-    }
     // Without the lock: the channel may use this thread for what else it has to do.
-    channels.forEach(ManagedChannel::resetConnectBackoff);
+    channelsTo(otherId).forEach(ManagedChannel::resetConnectBackoff);
+  }
+
+  /**
+   * Makes further calls use new connections, and lets those in flight finish. A node judges a
+   * certificate once for each connection, so only a new one ends a refusal.
+   */
+  void replace(String otherId) {
+    channelsTo(otherId).forEach(ManagedChannel::enterIdle);
+  }
+
+  private synchronized List<ManagedChannel> channelsTo(String otherId) {
+    List<ManagedChannel> channels = new ArrayList<>(List.of(peer(otherId)));
+    ForwardingChannels toOther = lines.get(leaders.endpoint(otherId));
+    if (toOther != null) {
+      channels.addAll(toOther.channels());
+    }
+    return channels;
   }
 
   @Override

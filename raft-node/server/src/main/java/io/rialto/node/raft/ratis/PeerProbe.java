@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import com.google.common.base.Ascii;
+import io.rialto.node.ops.CertificateFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.OwnCluster;
@@ -71,7 +72,7 @@ final class PeerProbe implements AutoCloseable {
     } catch (UnknownHostException e) {
       error = Optional.of("the host name is unknown");
     } catch (RuntimeException e) {
-      error = Optional.of(describe(e));
+      error = CertificateFailure.of(e).or(() -> Optional.of(describe(e)));
     }
     // An open connection outlives a new firewall rule or an expired certificate, but an election
     // may need a new one. After a failure, a new channel has no backoff to wait for.

@@ -3,14 +3,19 @@ package io.rialto.node.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Server;
 import io.rialto.node.FreePorts;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.OwnCluster;
+import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.noop.NoopMachine;
+import io.rialto.proto.cluster.RefusedPeer;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +30,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +59,66 @@ class PeerProbeTest {
       tls = null;
       assertThat(check("test", "n1", node.raft())).isPresent();
     }
+  }
+
+  @Test
+  void aNewConnectionChecksThePeerAgainstAReloadedCa() throws Exception {
+    Path next = issueFromNewCa("next");
+    Path folder = issueFromNewCa("old");
+    NodeCertificates own = NodeCertificates.of(new TlsFolder(folder));
+    tls = RaftTls.mutual(own.keyManager(), own.trustManager());
+    try (NodeCluster cluster = new NodeCluster(work, "n1");
+        PeerProbe probe = probe("test", "n1", cluster.members().get(0).raft())) {
+      Files.move(folder, work.resolve("of-n1"));
+      cluster.useTls(work.resolve("of-n1"));
+      cluster.startAll();
+      cluster.awaitReady();
+      await().atMost(Duration.ofMinutes(1)).until(() -> probe.check().isEmpty());
+
+      Files.move(next, folder);
+      own.reload(List.of());
+      probe.close();
+
+      assertThat(probe.check())
+          .contains("its certificate is from a CA that nodes-ca.crt lacks (CN=Root)");
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void aNodesStatusNamesTheMemberWhoseCertificateItRefuses() throws Exception {
+    Path own = issueFromNewCa("own");
+    NodeCertificates other = NodeCertificates.of(new TlsFolder(issueFromNewCa("other")));
+    try (NodeCluster cluster = new NodeCluster(work, "n1", "n2", "n3")) {
+      cluster.useTls(own);
+      cluster.startAll();
+      cluster.awaitReady();
+      cluster.stop("n3");
+      Member.Address n3 = cluster.members().get(2).raft();
+      Server impostor =
+          Transport.secured(other)
+              .serving(new InetSocketAddress(n3.host(), n3.port()))
+              .build()
+              .start();
+      RefusedPeer expected =
+          RefusedPeer.newBuilder()
+              .setNodeId("n3")
+              .setPeer(n3.toString())
+              .setReason("its certificate is from a CA that nodes-ca.crt lacks (CN=Root)")
+              .build();
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .untilAsserted(
+                () -> assertThat(cluster.status("n1").getRefusedPeersList()).contains(expected));
+      } finally {
+        impostor.shutdownNow();
+      }
+    }
+  }
+
+  private Path issueFromNewCa(String name) throws Exception {
+    return new TestCa(Files.createDirectory(work.resolve(name))).issue("127.0.0.1");
   }
 
   @ParameterizedTest
@@ -98,11 +164,14 @@ class PeerProbeTest {
   }
 
   private Optional<String> check(String cluster, String peer, Member.Address address) {
-    RaftGroupMemberId self =
-        RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n3"), StoredReplica.groupId(cluster));
-    try (PeerProbe probe =
-        new PeerProbe(self, new OwnCluster(cluster), peer, address.toString(), tls)) {
+    try (PeerProbe probe = probe(cluster, peer, address)) {
       return probe.check();
     }
+  }
+
+  private PeerProbe probe(String cluster, String peer, Member.Address address) {
+    RaftGroupMemberId self =
+        RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n3"), StoredReplica.groupId(cluster));
+    return new PeerProbe(self, new OwnCluster(cluster), peer, address.toString(), tls);
   }
 }
