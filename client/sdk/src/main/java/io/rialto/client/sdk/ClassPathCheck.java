@@ -66,7 +66,7 @@ final class ClassPathCheck {
     } catch (LinkageError e) {
       throw new IllegalStateException(
           "Rialto's SDK needs com.google.protobuf:protobuf-java 3.25.5 or a later 3.25, or 4.28.2"
-              + " or later. The class path's fails with "
+              + " or a later 4. Version 5 cannot run its messages. The class path's fails with "
               + e,
           e);
     }
