@@ -101,13 +101,13 @@ services:
 
   prometheus:
     <<: *service
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes: ["./distribution/monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
 
   grafana:
     <<: *service
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:12.4.15
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
