@@ -84,7 +84,7 @@ services:
     command: >-
       console --endpoints n1:7001,n2:7001,n3:7001 --listen 0.0.0.0 --open --drain-seconds 5 --trusted-proxies 10.78.0.10
       --machine-keys /tmp/machine-keys
-    mem_limit: 384m
+    mem_limit: 640m
     stop_grace_period: 20s
     depends_on: [n1, n2, n3]
     deploy:

@@ -63,9 +63,10 @@ gateway:
   # How long a stopping gateway goes on serving while the Service drops it.
   drainSeconds: 10
   serviceType: ClusterIP
+  # The heap takes half of the limit. The rest must be 300Mi or more (docs/operating/scaling.md).
   resources:
-    requests: {cpu: 500m, memory: 384Mi}
-    limits: {memory: 384Mi}
+    requests: {cpu: 500m, memory: 640Mi}
+    limits: {memory: 640Mi}
   extraArgs: []
 
 backup:

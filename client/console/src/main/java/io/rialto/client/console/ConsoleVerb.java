@@ -6,6 +6,7 @@ import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.HttpOptions;
+import io.rialto.client.console.ops.NativeMemory;
 import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -205,6 +207,8 @@ public final class ConsoleVerb implements Callable<Integer> {
       if (drainSeconds < 0) {
         return complain("--drain-seconds must be 0 or more");
       }
+      NativeMemory.limitThreads();
+      NativeMemory.shortage().ifPresent(LoggerFactory.getLogger(ConsoleVerb.class)::warn);
       ClientOptions cluster = place.options();
       ReadPreference reads =
           readsFromReplicas ? ReadPreference.READ_REPLICAS : ReadPreference.VOTERS;
