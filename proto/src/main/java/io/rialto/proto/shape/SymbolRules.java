@@ -47,6 +47,11 @@ public enum SymbolRules {
         : Optional.of("symbol " + Shown.of(symbol) + " is not " + rule);
   }
 
+  /** Adds the remedy to the fault of a symbol that only {@link #EXCHANGE} accepts. */
+  public static String withSwitchAdvice(String fault) {
+    return fault + "; an operator can allow tickers with ./rialto cluster symbols exchange";
+  }
+
   /** The name on command lines and in JSON: {@code course} or {@code exchange}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);

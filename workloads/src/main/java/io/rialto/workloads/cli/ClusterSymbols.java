@@ -4,6 +4,7 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.workloads.MalformedLine;
 import io.rialto.workloads.WorkloadCommand;
@@ -72,7 +73,7 @@ final class ClusterSymbols {
     }
     String text =
         String.join(",", command.getKind().name(), command.getUser(), command.getSymbol());
-    String reason = fault.get() + " (see ./rialto cluster symbols)";
+    String reason = SymbolRules.withSwitchAdvice(fault.get());
     return new MalformedLine(parsed.place(), parsed.number(), text, reason, false);
   }
 

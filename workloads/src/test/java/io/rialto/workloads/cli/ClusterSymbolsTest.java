@@ -33,7 +33,8 @@ class ClusterSymbolsTest {
       ClusterSymbols course = new ClusterSymbols(client, endpoints);
       assertThat(course.firstRefused(letters)).isEmpty();
       assertThat(course.firstRefused(tickers).orElseThrow().toString())
-          .startsWith("line 2: symbol \"BRK.B\" is not 1 to 3 ASCII letters");
+          .startsWith("line 2: symbol \"BRK.B\" is not 1 to 3 ASCII letters")
+          .contains("cluster symbols exchange");
       try (WorkloadSource lines = course.checked(WorkloadReader.open(tickers))) {
         assertThat(lines.next()).isInstanceOf(WorkloadCommand.class);
         assertThat(lines.next()).isInstanceOf(MalformedLine.class);

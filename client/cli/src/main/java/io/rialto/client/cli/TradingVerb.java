@@ -233,8 +233,7 @@ final class TradingVerb implements Callable<Integer> {
     Optional<String> fault = CommandShape.check(command);
     if (result.reply().getCode() == ResultCode.INVALID_ARGUMENT
         && fault.equals(Optional.of(result.reply().getMessage()))) {
-      throw new ParameterException(
-          spec.commandLine(), fault.get() + "; for longer ones, see ./rialto cluster symbols");
+      throw new ParameterException(spec.commandLine(), SymbolRules.withSwitchAdvice(fault.get()));
     }
   }
 

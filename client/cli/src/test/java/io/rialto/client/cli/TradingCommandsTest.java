@@ -125,7 +125,7 @@ class TradingCommandsTest {
         () -> Reply.newBuilder().setCode(ResultCode.INVALID_ARGUMENT).setMessage(fault).build();
     CommandLineRun refused = run("quote", "alice", "AAPL", "--json");
     assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.error()).contains(fault, "cluster symbols");
+    assertThat(refused.error()).contains(fault, "cluster symbols exchange");
     assertThat(refused.out()).isEmpty();
   }
 

@@ -62,7 +62,7 @@ final class SymbolGate implements SettingGate {
     String symbol = operation.command() == null ? "" : symbolOf(operation.command());
     return symbol.isEmpty() || SymbolRules.COURSE.accepts(symbol) || isExchange()
         ? null
-        : () -> refusal(symbol);
+        : () -> refusal(symbol, operation.command().hasCall());
   }
 
   private String symbolOf(Command command) {
@@ -71,9 +71,12 @@ final class SymbolGate implements SettingGate {
         : command.getSymbol();
   }
 
-  private Refusal refusal(String symbol) {
-    return isExchange()
-        ? Refusal.overloaded("the cluster has just switched to exchange symbols")
-        : Refusal.invalid(SymbolRules.COURSE.check(symbol).orElseThrow());
+  private Refusal refusal(String symbol, boolean isTypedCall) {
+    if (isExchange()) {
+      return Refusal.overloaded("the cluster has just switched to exchange symbols");
+    }
+    String fault = SymbolRules.COURSE.check(symbol).orElseThrow();
+    // For other commands, released CLIs compare the whole message to choose their exit code.
+    return Refusal.invalid(isTypedCall ? SymbolRules.withSwitchAdvice(fault) : fault);
   }
 }

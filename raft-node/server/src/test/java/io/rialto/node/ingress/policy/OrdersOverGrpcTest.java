@@ -113,7 +113,9 @@ class OrdersOverGrpcTest {
         .isEqualTo(QuoteReply.parseFrom(query(ann, price).getBody()).getPriceCents());
     assertThat(List.of(first.getDuplicate(), again.getDuplicate())).containsExactly(false, true);
     assertThat(again.getBody()).isEqualTo(first.getBody());
-    assertThat(execute(ann, buy("ann", "AAPL")).getCode()).isEqualTo(ResultCode.INVALID_ARGUMENT);
+    Reply ticker = execute(ann, buy("ann", "AAPL"));
+    assertThat(ticker.getCode()).isEqualTo(ResultCode.INVALID_ARGUMENT);
+    assertThat(ticker.getMessage()).contains("cluster symbols exchange");
     StringBuilder xml = new StringBuilder();
     trading(ann)
         .dumpLog(DumpLogRequest.newBuilder().setUser("ann").build())

@@ -21,7 +21,9 @@ const RESERVE_PERCENT = 105n;
 
 /** @param {string} symbol in upper case @returns {string} why the cluster would refuse it; empty if it would not */
 export function symbolFault(symbol) {
-  if (state.frames.at(-1)?.symbols === "course") return /^[A-Z]{0,3}$/u.test(symbol) ? "" : "A symbol has 1 to 3 letters.";
+  if (state.frames.at(-1)?.symbols === "course") {
+    return /^[A-Z]{0,3}$/u.test(symbol) ? "" : "A symbol has 1 to 3 letters, until an operator runs: rialto cluster symbols exchange";
+  }
   return /^([A-Z0-9^][A-Z0-9.\-:/^&]{0,19})?$/u.test(symbol) ? "" : "A symbol has up to 20 letters, digits and . - : / ^ &";
 }
 
