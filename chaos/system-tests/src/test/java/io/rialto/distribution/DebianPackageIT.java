@@ -53,6 +53,7 @@ class DebianPackageIT {
         .doesNotContain("rialto");
     Map<String, Process> services = new LinkedHashMap<>();
     configureRealPrices();
+    services.put("quote-simulator", start("quote-simulator"));
     services.put("quote-proxy", start("quote-proxy"));
     await().atMost(PATIENCE).until(() -> serves(7300));
     services.put("node", start("node"));
@@ -103,14 +104,11 @@ class DebianPackageIT {
         """
         cd /etc/rialto
         echo '--prices finnhub --prices-url http://127.0.0.1:4480' >>quote-proxy.conf
+        echo '--delay-scale 0 --http 127.0.0.1:4480' >>quote-simulator.conf
         echo FINNHUB_API_KEY=k3y >quote-proxy.env
         echo '--symbols exchange' >>node.conf
         sed -i 's/^# --quote-/--quote-/' node.conf
         """);
-    debian.start(
-        SERVICE,
-        "cd / && exec rialto quote-simulator --delay-scale 0 --http 127.0.0.1:4480",
-        Files.createTempFile(Path.of("target"), "simulator-", ".log"));
   }
 
   /** For somebody without a home folder: there the launcher prepares nothing for later. */
