@@ -44,7 +44,7 @@ final class Box implements AutoCloseable {
    * @param options of {@code docker run}
    */
   static Box start(String image, String... options) throws IOException, InterruptedException {
-    List<String> all = new ArrayList<>(List.of("--network", "none"));
+    List<String> all = new ArrayList<>(List.of("--rm", "--network", "none"));
     all.addAll(List.of(options));
     return run(image, all, "sleep", SECONDS_MAX);
   }
@@ -70,7 +70,7 @@ final class Box implements AutoCloseable {
   private static Box run(String image, List<String> options, String... command)
       throws IOException, InterruptedException {
     assumeImage(image);
-    List<String> words = new ArrayList<>(List.of("run", "--detach", "--rm"));
+    List<String> words = new ArrayList<>(List.of("run", "--detach"));
     words.addAll(options);
     words.add(image);
     words.addAll(List.of(command));
@@ -140,8 +140,7 @@ final class Box implements AutoCloseable {
 
   /** Copies a file into it. */
   void take(Path file, String place) throws IOException, InterruptedException {
-    Ended ended = docker("cp", file.toString(), id + ":" + place);
-    assertThat(ended.exitCode()).as(ended.words()).isZero();
+    require("cp", file.toString(), id + ":" + place);
   }
 
   /** Starts a line of shell as a user; what it says goes to a file. */
@@ -150,6 +149,23 @@ final class Box implements AutoCloseable {
         .redirectErrorStream(true)
         .redirectOutput(log.toFile())
         .start();
+  }
+
+  /** Cuts the power of a booted one. It leaves the network first, so peers get no TCP reset. */
+  void powerOff(String network) throws IOException, InterruptedException {
+    require("network", "disconnect", network, id);
+    require("kill", id);
+    require("wait", id);
+  }
+
+  void powerOn(String network, String address) throws IOException, InterruptedException {
+    require("network", "connect", "--ip=" + address, network, id);
+    require("start", id);
+  }
+
+  private static void require(String... words) throws IOException, InterruptedException {
+    Ended ended = docker(words);
+    assertThat(ended.exitCode()).as(ended.words()).isZero();
   }
 
   @Override

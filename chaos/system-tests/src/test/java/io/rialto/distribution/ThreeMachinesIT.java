@@ -3,16 +3,21 @@ package io.rialto.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,16 +33,19 @@ class ThreeMachinesIT {
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
   private static final String NETWORK = "rialto-three-machines";
   private static final String ADDRESSES = "10.80.0.";
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String ROOT = "root";
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Where the commands are typed. */
   private static final String FOLDER = "/trial";
 
-  private static final String CLUSTER = " --endpoints 10.80.0.11:7001 --tls tls";
+  /** By the last part of their addresses. */
+  private final Map<Integer, Box> hosts = new TreeMap<>();
 
-  private final List<Box> machines = new ArrayList<>();
+  @TempDir Path folder;
   private Box yours;
+  private List<Integer> members = List.of(11, 12, 13);
 
   @BeforeEach
   void begin() throws IOException, InterruptedException {
@@ -48,10 +56,29 @@ class ThreeMachinesIT {
         ROOT,
         "printf 'IdentityFile ~/.ssh/id\\nStrictHostKeyChecking accept-new\\n' >~/.ssh/config");
     String key = yours.ok(ROOT, "cat ~/.ssh/id.pub").strip();
-    for (int number = 1; number <= 4; number++) {
-      Box machine = boot(10 + number);
-      machines.add(machine);
-      machine.ok(ROOT, "mkdir -p ~/.ssh && echo '" + key + "' >~/.ssh/authorized_keys");
+    for (int host = 11; host <= 14; host++) {
+      hosts.put(host, boot(host));
+      hosts.get(host).ok(ROOT, "mkdir -p ~/.ssh && echo '" + key + "' >~/.ssh/authorized_keys");
+    }
+    shareClassDataArchives();
+  }
+
+  /**
+   * Each installation would spend half a minute on the same archives, which it makes through {@code
+   * runuser}. So the hosts and root get copies of the workstation's.
+   */
+  private void shareClassDataArchives() throws IOException, InterruptedException {
+    yours.ok(
+        ROOT,
+        """
+        set -e
+        cd /tmp
+        tar -C /var/lib/rialto -cf cache.tar .cache
+        tar -C ~ --no-same-owner -xf cache.tar
+        printf '#!/bin/sh\\ntar -C /var/lib/rialto -xf /usr/sbin/cache.tar\\n' >runuser
+        """);
+    for (int host : hosts.keySet()) {
+      yours.ok(ROOT, "scp /tmp/cache.tar /tmp/runuser " + ADDRESSES + host + ":/usr/sbin/");
     }
   }
 
@@ -68,8 +95,8 @@ class ThreeMachinesIT {
 
   @AfterEach
   void end() throws IOException, InterruptedException {
-    for (Box machine : machines) {
-      machine.close();
+    for (Box host : hosts.values()) {
+      host.close();
     }
     if (yours != null) {
       yours.close();
@@ -78,49 +105,151 @@ class ThreeMachinesIT {
   }
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  void becomeAClosedClusterWithCertificatesConsoleAndBackupsAndOneIsReplaced(@TempDir Path folder)
-      throws IOException, InterruptedException {
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void keepTradingThroughTheLossOfEachHostAReplacementARenewalAndAReboot() throws Exception {
+    String[] parts = Files.readString(PAGE).split("## Replacing a host|## What expires", -1);
+    assertThat(follow(parts[0])).contains("root is logged in as administrator", "AAPL");
+    assertThat(yours.run("nobody", cli("summary alice")).words()).contains("NOT_LOGGED_IN");
+    String token = logInAtConsole(11);
+    awaitBackupsAfter(0);
+
+    for (int host : List.of(11, 13)) {
+      hosts.get(host).powerOff(NETWORK);
+      requireTradingWithout(host, token, "LOST");
+      hosts.get(host).powerOn(NETWORK, ADDRESSES + host);
+      awaitHealth();
+    }
+    hosts.get(12).powerOff(NETWORK);
+    requireTradingWithout(12, token, "LOST");
+
+    assertThat(follow(parts[1])).contains("replaced n2");
+    members = List.of(11, 13, 14);
+    assertThat(awaitHealth()).contains("n2.2").doesNotContain(ADDRESSES + 12);
+    long renewedAtSeconds = Long.parseLong(yours.ok(ROOT, "date +%s").strip());
+    follow(parts[2]);
+    awaitBackupsAfter(renewedAtSeconds);
+
+    for (int host : members) {
+      hosts.get(host).powerOff(NETWORK);
+    }
+    hosts.get(14).powerOn(NETWORK, ADDRESSES + 14);
+    hosts.get(13).powerOn(NETWORK, ADDRESSES + 13);
+    requireTradingWithout(11, token, "BOOT");
+    yours.ok(ROOT, cli("cluster lead n2.2"));
+    buy("NEWHOST");
+    hosts.get(11).powerOn(NETWORK, ADDRESSES + 11);
+    awaitHealth();
+    assertThat(yours.ok(ROOT, cli("summary alice")))
+        .contains("AAPL", "LOST11", "LOST12", "LOST13", "BOOT11");
+    for (int host : members) {
+      eventually(() -> requireAllServices(hosts.get(host)));
+    }
+
+    DebianFirstStartIT.loseVolume(hosts.get(11));
+    DebianFirstStartIT.requireRefusal(hosts.get(11));
+  }
+
+  /** Runs the blocks of a part of the page in a new shell, and returns their output. */
+  private String follow(String part) throws IOException, InterruptedException {
     String commands =
         COMMANDS
-            .matcher(Files.readString(PAGE))
+            .matcher(part)
             .results()
             .map((MatchResult block) -> block.group(1))
             .collect(Collectors.joining())
             .replace("10.0.0.", ADDRESSES);
-    Path script = Files.writeString(folder.resolve("page.sh"), commands);
-    yours.take(script, FOLDER + "/page.sh");
+    yours.take(Files.writeString(folder.resolve("page.sh"), commands), FOLDER + "/page.sh");
+    return yours.ok(ROOT, "cd " + FOLDER + " && bash -eux -o pipefail page.sh");
+  }
 
-    String said = yours.ok(ROOT, "cd " + FOLDER + " && bash -eux page.sh");
+  private String cli(String words) {
+    String endpoints =
+        members.stream().map(host -> ADDRESSES + host + ":7001").collect(Collectors.joining(","));
+    return "cd " + FOLDER + " && rialto " + words + " --endpoints " + endpoints + " --tls tls";
+  }
 
-    String summary = "cd " + FOLDER + " && rialto summary alice" + CLUSTER;
-    assertThat(said).contains("n1", "n2", "n3", "root is logged in as administrator");
-    assertThat(said).contains("replaced n2");
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(
+  /** Each order names a symbol that has had no price, so it needs a proxy and its source. */
+  private void requireTradingWithout(int lost, String token, String prefix) {
+    buy(prefix + lost);
+    for (int host : members) {
+      if (host != lost) {
+        String order =
+            """
+            {"clientId":"%1$s","user":"alice","symbol":"%1$s","side":"buy","type":"market","shares":1}"""
+                .formatted(prefix + lost + "." + host);
+        eventually(
             () ->
-                assertThat(yours.ok(ROOT, "cd " + FOLDER + " && rialto cluster status" + CLUSTER))
-                    .contains(
-                        "n2.2", ADDRESSES + "14:7001", "the 3 that answer hold identical state")
-                    .doesNotContain(ADDRESSES + "12"));
-    assertThat(yours.ok(ROOT, "cd " + FOLDER + " && rialto transfers list alice" + CLUSTER))
-        .contains("10000.00");
-    assertThat(yours.ok(ROOT, summary)).contains("ABC");
-    assertThat(yours.run("nobody", summary).words()).contains("NOT_LOGGED_IN");
-    await()
+                assertThat(post(host, "orders", order, token).at("/order/status").asText())
+                    .isEqualTo("filled"));
+      }
+    }
+  }
+
+  /** The client id makes it safe to repeat the order while hosts boot. */
+  private void buy(String symbol) {
+    String order = cli("orders place alice buy " + symbol + " 1 --client-id " + symbol);
+    eventually(() -> assertThat(yours.ok(ROOT, order)).contains("filled"));
+  }
+
+  private String logInAtConsole(int host) throws IOException, InterruptedException {
+    String password = yours.ok(ROOT, "cat " + FOLDER + "/root-password").strip();
+    String login = "{\"user\":\"root\",\"password\":\"" + password + "\"}";
+    eventually(() -> post(host, "login", login, ""));
+    return post(host, "login", login, "").get("token").asText();
+  }
+
+  /** Trusts only the certificate that the recipe has issued last. */
+  private JsonNode post(int host, String route, String body, String token)
+      throws IOException, InterruptedException {
+    Path certificate = folder.resolve("console.crt");
+    Files.writeString(certificate, yours.ok(ROOT, "cat " + FOLDER + "/console/console.crt"));
+    Box.Ended curl =
+        Box.onThisMachine(
+            List.of(
+                "curl",
+                "--silent",
+                "--show-error",
+                "--fail-with-body",
+                "--noproxy",
+                "*",
+                "--max-time",
+                "60",
+                "--cacert",
+                certificate.toString(),
+                "--header",
+                token.isEmpty() ? "Authorization:" : "Authorization: Bearer " + token,
+                "--data",
+                body,
+                "https://" + ADDRESSES + host + ":7400/api/v1/" + route));
+    assertThat(curl.exitCode()).as(curl.words()).isZero();
+    return JSON.readTree(curl.words());
+  }
+
+  private String awaitHealth() {
+    return await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(machines.get(2).ok(ROOT, "ls /var/lib/rialto/backups/backups"))
-                    .contains(".txt"));
-    await()
-        .atMost(PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
         .until(
-            () ->
-                yours.run(ROOT, "bash -c ': </dev/tcp/" + ADDRESSES + "11/7400'").exitCode() == 0);
+            () -> yours.run(ROOT, cli("cluster status")),
+            status ->
+                status.exitCode() == 0
+                    && status.words().contains("the 3 that answer hold identical state"))
+        .words();
+  }
 
-    DebianFirstStartIT.loseVolume(machines.get(0));
-    DebianFirstStartIT.requireRefusal(machines.get(0));
+  private void awaitBackupsAfter(long unixSeconds) {
+    String find = "find /var/lib/rialto/backups/backups -newermt @" + unixSeconds;
+    for (int host : members) {
+      eventually(() -> assertThat(hosts.get(host).ok(ROOT, find)).contains(".txt"));
+    }
+  }
+
+  private static void requireAllServices(Box host) throws IOException, InterruptedException {
+    String states = "systemctl is-active rialto-{node,quote-proxy,quote-simulator,console,backup}";
+    assertThat(host.ok(ROOT, "bash -c '" + states + "'").lines()).containsOnly("active");
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(assertion);
   }
 }
