@@ -1,11 +1,15 @@
 package io.rialto.node.raft;
 
+import com.google.common.base.Throwables;
+import io.rialto.node.ops.Schedulers;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -15,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
@@ -43,6 +48,28 @@ public final class EngineOrders {
    *     came about
    */
   public CompletableFuture<Long> snapshot() {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SNAPSHOT_MILLIS_MAX);
+    return retryingEarlyTimeouts(this::requestSnapshot, deadlineNanos);
+  }
+
+  /**
+   * Ratis never cancels the timer of a snapshot request, and that timer fails whichever request is
+   * pending when it fires. So a timeout before the deadline is an earlier request's.
+   */
+  static CompletableFuture<Long> retryingEarlyTimeouts(
+      Supplier<CompletableFuture<Long>> request, long deadlineNanos) {
+    return request
+        .get()
+        .exceptionallyComposeAsync(
+            failure ->
+                Throwables.getRootCause(failure) instanceof TimeoutIOException
+                        && System.nanoTime() - deadlineNanos < 0
+                    ? retryingEarlyTimeouts(request, deadlineNanos)
+                    : CompletableFuture.failedFuture(failure),
+            Schedulers.threadPerTask("raft-snapshot-retry"));
+  }
+
+  private CompletableFuture<Long> requestSnapshot() {
     return server
         .snapshotManagementAsync(
             SnapshotManagementRequest.newCreate(
