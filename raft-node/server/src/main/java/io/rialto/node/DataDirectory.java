@@ -20,7 +20,6 @@ import io.rialto.node.repair.Restart;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.tls.NodeCertificates;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -127,17 +126,13 @@ record DataDirectory(
     return before;
   }
 
-  /**
-   * Holds the Raft port meanwhile, so that a second start of this node fails, and answers liveness
-   * probes.
-   */
-  void repairIfDue(NodeOptions options) throws IOException, InterruptedException {
+  /** Holds the Raft port meanwhile, so that a second start of this node fails. */
+  void repairIfDue(HealthPort health) throws IOException, InterruptedException {
     if (!repair.isDue()) {
       return;
     }
-    Closeable probes = HealthReporter.serveNotReady(options, repair::progress);
-    try (probes;
-        ServerSocket port = new ServerSocket()) {
+    health.busyWith(repair::progress);
+    try (ServerSocket port = new ServerSocket()) {
       Member.Address raft = membership.self().raft();
       port.bind(new InetSocketAddress(raft.host(), raft.port()));
       repair.beforeStart();

@@ -7,15 +7,9 @@ import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.metrics.PlaintextAlarm;
 import io.rialto.node.metrics.ScrubMetrics;
 import io.rialto.node.ops.Health;
-import io.rialto.node.ops.HealthServer;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.repair.Scrubber;
-import java.io.Closeable;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +25,7 @@ final class HealthReporter {
   private final DataDirectory directory;
   private final Supplier<Health> health;
   private final PlaintextAlarm plaintext;
+  private final AtomicBoolean wasReady = new AtomicBoolean();
 
   HealthReporter(RaftNode raft, Ingress ingress, DataDirectory directory, Supplier<Health> health) {
     this.raft = raft;
@@ -41,18 +36,11 @@ final class HealthReporter {
     plaintext = new PlaintextAlarm(directory.transport().isPrivate(), raft.machine()::briefView);
   }
 
-  /** Opens the HTTP port, which also answers while the node starts and stops. */
-  Closeable serve(NodeOptions options, Scrubber scrubber) throws IOException {
+  /** From now on, the HTTP port reports on the node's parts, also while they start and stop. */
+  void serve(HealthPort port, Scrubber scrubber) {
     Metrics metrics =
         NodeMetrics.of(raft, ingress, directory.transport(), directory.path(), health);
-    return listen(
-        options.health(), health, metrics.with(plaintext).with(new ScrubMetrics(scrubber)));
-  }
-
-  /** Opens the HTTP port for a node that has no parts yet. */
-  static Closeable serveNotReady(NodeOptions options, Supplier<String> reason) throws IOException {
-    return listen(
-        options.health(), () -> new Health(List.of(), List.of(reason.get())), new Metrics());
+    port.answerFrom(health, metrics.with(plaintext).with(new ScrubMetrics(scrubber)));
   }
 
   /** From now on, gRPC's health service follows the node's readiness. */
@@ -60,7 +48,11 @@ final class HealthReporter {
     raft.monitor()
         .onReadiness(
             ignored -> {
-              report(health.get().ready());
+              boolean isReady = health.get().ready();
+              report(isReady);
+              if (isReady) {
+                logFirstReadiness();
+              }
               plaintext.check();
             });
   }
@@ -72,17 +64,9 @@ final class HealthReporter {
         .setStatus("", isReady ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
-  private static Closeable listen(Member.Address address, Supplier<Health> health, Metrics metrics)
-      throws IOException {
-    if (address == null) {
-      return metrics::close;
+  private void logFirstReadiness() {
+    if (!wasReady.getAndSet(true)) {
+      LOG.info("this node is ready, at log index {}", raft.monitor().appliedIndex());
     }
-    HealthServer server =
-        new HealthServer(new InetSocketAddress(address.host(), address.port()), health, metrics);
-    LOG.info("health at http://{}:{}/live, /ready and /metrics", address.host(), server.port());
-    return () -> {
-      server.close();
-      metrics.close();
-    };
   }
 }

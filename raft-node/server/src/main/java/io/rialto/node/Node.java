@@ -66,8 +66,12 @@ public final class Node implements AutoCloseable {
     try {
       DataDirectory directory = DataDirectory.claim(config, restart, resources);
       try {
-        directory.repairIfDue(config.options());
+        LOG.info("starting {} on {}", directory.membership().nodeId(), directory.path());
+        HealthPort healthPort = resources.register(new HealthPort(config.options().health()));
+        directory.repairIfDue(healthPort);
+        healthPort.busyWith(() -> "starting: checking the log");
         node = new Node(config, directory, failStop, restart.purpose().isEmpty(), resources);
+        node.health.serve(healthPort, node.scrubber);
         return node;
       } catch (IOException | RuntimeException e) {
         throw restartIfDamage(directory.repair(), e);
@@ -128,7 +132,6 @@ public final class Node implements AutoCloseable {
     scrubber = new Scrubber(raft, directory.path(), config.repair(), repair, diskGuard::lowSpace);
     resources.register(scrubber::closeAndWait);
     health = new HealthReporter(raft, ingress, directory, this::currentHealth);
-    resources.register(health.serve(options, scrubber));
   }
 
   private RaftNode openRaft(NodeConfig config, DataDirectory directory) throws IOException {

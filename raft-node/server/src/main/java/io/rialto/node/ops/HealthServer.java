@@ -17,6 +17,8 @@ import java.util.function.Supplier;
  */
 public final class HealthServer implements AutoCloseable {
   private final PagePort port;
+  private volatile Supplier<Health> health;
+  private volatile Metrics metrics;
 
   /**
    * Serves at once.
@@ -27,17 +29,25 @@ public final class HealthServer implements AutoCloseable {
    */
   public HealthServer(InetSocketAddress listen, Supplier<Health> health, Metrics metrics)
       throws IOException {
+    this.health = health;
+    this.metrics = metrics;
     port =
         new PagePort(
             listen,
             Map.of(
                 "/live",
-                () -> CompletableFuture.completedFuture(live(health.get())),
+                () -> CompletableFuture.completedFuture(live(this.health.get())),
                 "/ready",
-                () -> CompletableFuture.completedFuture(ready(health.get())),
+                () -> CompletableFuture.completedFuture(ready(this.health.get())),
                 "/metrics",
-                metrics::page));
+                () -> this.metrics.page()));
     metrics.with(port.connectionLimit());
+  }
+
+  /** Answers from other sources from now on, without closing the port in between. */
+  public void answerFrom(Supplier<Health> nextHealth, Metrics nextMetrics) {
+    metrics = nextMetrics.with(port.connectionLimit());
+    health = nextHealth;
   }
 
   private static Page live(Health now) {

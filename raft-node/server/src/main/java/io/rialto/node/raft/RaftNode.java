@@ -245,6 +245,7 @@ public final class RaftNode implements AutoCloseable {
   public void start() throws IOException {
     isStarted = true;
     server.start();
+    logReplay();
     ThreadSwitches.shorten(division());
     catchUp.start(division());
     Configuration.read(division().getRaftConf(), membership);
@@ -258,6 +259,15 @@ public final class RaftNode implements AutoCloseable {
     fitness.start(division());
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
     snapshotScheduler.start();
+  }
+
+  private void logReplay() throws IOException {
+    long stored = host.snapshotFigures().openedIndex();
+    long last = division().getRaftLog().getNextIndex() - 1;
+    LOG.info(
+        "the stored state is at log index {}; log entries to replay: {}",
+        stored,
+        Math.max(0, last - stored));
   }
 
   /**

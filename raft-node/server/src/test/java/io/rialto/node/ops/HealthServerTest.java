@@ -89,6 +89,17 @@ class HealthServerTest {
   }
 
   @Test
+  void anOpenConnectionSurvivesAChangeOfSources() throws IOException {
+    Socket early = send("GET /ready HTTP/1.1\r\nHost: ");
+
+    server.answerFrom(() -> new Health(List.of(), List.of("no leader")), new Metrics());
+    early.getOutputStream().write("node\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+    assertThat(answer(early)).startsWith("HTTP/1.1 503").contains("no leader");
+    assertThat(answer(send(WHOLE))).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
   void anAddressThatIsTakenIsAnError() {
     InetSocketAddress taken =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
