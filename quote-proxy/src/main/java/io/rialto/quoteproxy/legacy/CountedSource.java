@@ -1,9 +1,12 @@
 package io.rialto.quoteproxy.legacy;
 
+import io.rialto.quoteproxy.Limits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Counts each hit on a source, what was wrong with it, and how long it took if nothing was. */
 final class CountedSource implements PriceSource {
@@ -14,6 +17,9 @@ final class CountedSource implements PriceSource {
   private final HitCounts counts;
   private final LatestLatencies latencies;
   private final Runnable begins;
+
+  /** The circuit breaker reports a dead source once, so its probes need no warning each. */
+  private final AtomicLong failuresInARow = new AtomicLong();
 
   private CountedSource(
       PriceSource source, HitCounts counts, LatestLatencies latencies, Runnable begins) {
@@ -42,9 +48,11 @@ final class CountedSource implements PriceSource {
         .whenComplete(
             (reply, failure) -> {
               if (failure == null) {
+                failuresInARow.set(0);
                 latencies.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
               } else if (SourceException.unwrapped(failure) instanceof SourceException known) {
-                LOG.warn("{}", known.getMessage());
+                boolean isNews = failuresInARow.incrementAndGet() <= Limits.BREAKER_FAILURES;
+                LOG.atLevel(isNews ? Level.WARN : Level.DEBUG).log("{}", known.getMessage());
                 known.fault().ifPresent(counts::hitFails);
               }
             });

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Gets prices from the quote proxies: one request a symbol, a bounded number at once, the proxies
@@ -348,6 +349,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       return;
     }
     received.increment();
+    if (outage.hasUnanswered()) {
+      LOG.info("quotes arrive again");
+    }
     outage.answered();
     if (!quote.getCached()) {
       fetched.increment();
@@ -428,7 +432,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   private void giveUp(Flight flight, String why, Reason reason) {
     if (reason == Reason.NOT_IN_TIME) {
-      LOG.warn("no quote for {}: {}", flight.ask.symbol(), why);
+      boolean isNews = outage.countUnanswered();
+      LOG.atLevel(isNews ? Level.WARN : Level.DEBUG)
+          .log("no quote for {}: {}", flight.ask.symbol(), why);
     }
     QuoteFailure said =
         QuoteFailure.newBuilder()

@@ -11,11 +11,29 @@ final class QuoteOutage {
   /** Without requests nothing is known, so an outage is not reported for longer. */
   private static final long KNOWN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  private static final int WARNINGS_MAX = 3;
+
   private final Set<String> failedSymbols = new HashSet<>();
   private int failuresInARow;
   private long failedNanos;
+  private int unanswered;
 
   synchronized void answered() {
+    unanswered = 0;
+    forgetFailures();
+  }
+
+  /** Counts a request that got no quote. Only the first few since the last answer are news. */
+  synchronized boolean countUnanswered() {
+    unanswered = Math.min(unanswered + 1, WARNINGS_MAX + 1);
+    return unanswered <= WARNINGS_MAX;
+  }
+
+  synchronized boolean hasUnanswered() {
+    return unanswered > 0;
+  }
+
+  private void forgetFailures() {
     failuresInARow = 0;
     failedSymbols.clear();
   }
@@ -23,7 +41,7 @@ final class QuoteOutage {
   /** A failure that may concern this symbol alone: its retries add nothing. */
   synchronized void symbolFailed(String symbol, long nowNanos) {
     if (nowNanos - failedNanos >= KNOWN_NANOS) {
-      answered();
+      forgetFailures();
     }
     if (failuresInARow == FAILURES_MIN || failedSymbols.add(symbol)) {
       failed(nowNanos);

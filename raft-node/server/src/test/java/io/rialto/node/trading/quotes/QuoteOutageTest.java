@@ -6,6 +6,19 @@ import org.junit.jupiter.api.Test;
 
 class QuoteOutageTest {
   @Test
+  void onlyTheFirstThreeUnansweredRequestsOfAnOutageAreNews() {
+    QuoteOutage outage = new QuoteOutage();
+    for (int minute = 1; minute <= 10; minute++) {
+      outage.symbolFailed("ABC", minute * 60_000_000_000L);
+      assertThat(outage.countUnanswered()).isEqualTo(minute <= 3);
+    }
+
+    outage.answered();
+    assertThat(outage.hasUnanswered()).isFalse();
+    assertThat(outage.countUnanswered()).isTrue();
+  }
+
+  @Test
   void itBeginsWithTheThirdFailureAndEndsWithAnAnswerOrAMinuteOfSilence() {
     QuoteOutage outage = new QuoteOutage();
     outage.failed(1);
