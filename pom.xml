@@ -19,6 +19,7 @@
     <module>proto</module>
     <module>common/tls</module>
     <module>common/metrics</module>
+    <module>common/logging</module>
     <module>common/net</module>
     <module>common/subprocess</module>
     <module>common/machine</module>
@@ -73,6 +74,7 @@
     <lit-html.version>3.3.1</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.8</logback.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -179,6 +181,13 @@
         <groupId>io.rialto</groupId>
         <artifactId>client</artifactId>
         <version>${rialto.version}</version>
+        <!-- Its logger is for other people's programs. Ours have the module logging. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
@@ -203,6 +212,11 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>faults</artifactId>
+        <version>${rialto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>logging</artifactId>
         <version>${rialto.version}</version>
       </dependency>
       <dependency>
@@ -529,7 +543,7 @@
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
       </dependency>
-      <!-- SLF4J with its simple backend: Ratis logs through it, and lines to stderr are all a node needs. -->
+      <!-- SLF4J: Ratis and Jetty log through it, and its bridge brings in gRPC and the JDK. The simple backend is for the artifact client. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
@@ -539,6 +553,17 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>jul-to-slf4j</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <!-- Logback: the programs' log, with a level for each logger, filters and JSON lines. -->
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-classic</artifactId>
+        <version>${logback.version}</version>
       </dependency>
       <!-- Testcontainers: finds the container engine and talks to it. -->
       <dependency>

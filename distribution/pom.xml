@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>logging</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>console</artifactId>
     </dependency>
     <dependency>

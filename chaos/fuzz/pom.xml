@@ -95,7 +95,8 @@
                     <java classname="com.code_intelligence.jazzer.Jazzer" classpathref="maven.test.classpath"
                           fork="true" dir="${run}" failonerror="true">
                       <jvmarg line="-Xmx512m -XX:+UseSerialGC -XX:-OmitStackTraceInFastThrow -XX:+IgnoreUnrecognizedVMOptions"/>
-                      <jvmarg line="-XX:+EnableDynamicAgentLoading -Dorg.slf4j.simpleLogger.defaultLogLevel=error"/>
+                      <jvmarg line="-XX:+EnableDynamicAgentLoading"/>
+                      <env key="RIALTO_LOG_LEVEL" value="error"/>
                       <arg line="--target_class=io.rialto.chaos.fuzz.JazzerEntry --target_args=${fuzz}"/>
                       <!-- This detector throws inside Netty's queues. Rialto does not use Unsafe itself. -->
                       <arg value="--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer"/>

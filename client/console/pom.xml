@@ -55,9 +55,8 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <scope>runtime</scope>
+      <groupId>io.rialto</groupId>
+      <artifactId>logging</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>

@@ -48,7 +48,7 @@ run_java() {
   shift
   : >"$output.out"
   # shellcheck disable=SC2086
-  (cd "$work" && unset RIALTO_TOKEN && exec "$java_home/bin/java" "@$root/$common_flags" $jvm_flags -XX:TieredStopAtLevel=1 \
+  (cd "$work" && unset RIALTO_LOG_LEVEL RIALTO_LOG_FORMAT RIALTO_TOKEN && exec "$java_home/bin/java" "@$root/$common_flags" $jvm_flags -XX:TieredStopAtLevel=1 \
     "-Drialto.root=$root" "-Drialto.state=$work" "$@") >"$output.out" 2>"$output.err" </dev/null &
   recording="$recording $!"
   # In a subshell, so that nobody waits for it.

@@ -116,9 +116,8 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <scope>runtime</scope>
+      <groupId>io.rialto</groupId>
+      <artifactId>logging</artifactId>
     </dependency>
     <!-- The simulation runs the real client. -->
     <dependency>

@@ -9,6 +9,13 @@ storageClassName: ""
 # For nodes, backups and the admin pod, such as an account with an IAM role for S3; empty for the namespace's default.
 serviceAccountName: ""
 
+# For nodes, quote proxies, gateways and backups (docs/operating/logging.md).
+logging:
+  # Such as "warn,io.rialto.node=debug"; empty for the default.
+  level: ""
+  # text or json; empty for text.
+  format: ""
+
 # Secrets that you create before the installation.
 secrets:
   # nodes-ca.crt, clients-ca.crt, node.crt, node.key

@@ -74,6 +74,15 @@ securityContext:
   capabilities: {drop: [ALL]}
 {{- end }}
 
+{{/* A container's `env`, if it has any. Arguments: the root, and the container's own variables. */}}
+{{- define "rialto.env" -}}
+{{- $logging := (first .).Values.logging | default dict }}
+{{- $variables := rest . }}
+{{- with $logging.level }}{{ $variables = append $variables (dict "name" "RIALTO_LOG_LEVEL" "value" .) }}{{ end }}
+{{- with $logging.format }}{{ $variables = append $variables (dict "name" "RIALTO_LOG_FORMAT" "value" .) }}{{ end }}
+{{- with $variables }}env: {{ toJson . }}{{ end }}
+{{- end }}
+
 {{- define "rialto.probes" -}}
 startupProbe:
   httpGet: {path: /live, port: 7201}

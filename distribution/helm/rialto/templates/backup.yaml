@@ -20,6 +20,7 @@ template:
     containers:
       - name: backup
         {{- include "rialto.container" . | nindent 8 }}
+        {{- with include "rialto.env" (list .) }}{{ . | nindent 8 }}{{ end }}
         args:
           - backup
           - {{ $to | quote }}

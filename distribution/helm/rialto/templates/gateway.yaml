@@ -30,6 +30,7 @@ spec:
       containers:
         - name: gateway
           {{- include "rialto.container" . | nindent 10 }}
+          {{- with include "rialto.env" (list .) }}{{ . | nindent 10 }}{{ end }}
           # Without --open it exits, and is restarted, until authentication is enabled.
           args:
             - console

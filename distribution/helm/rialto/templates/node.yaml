@@ -91,9 +91,8 @@ spec:
             - {{ . | quote }}
             {{- end }}
           {{- end }}
-          env:
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+          {{- $podName := fromYaml "{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}" }}
+          {{- include "rialto.env" (list . $podName) | nindent 10 }}
           envFrom: {{ toJson .Values.node.envFrom }}
           ports:
             - {name: grpc, containerPort: 7001}

@@ -43,6 +43,7 @@ spec:
       containers:
         - name: quote-proxy
           {{- include "rialto.container" . | nindent 10 }}
+          {{- with include "rialto.env" (list .) }}{{ . | nindent 10 }}{{ end }}
           args:
             - quote-proxy
             - --tls=/tls

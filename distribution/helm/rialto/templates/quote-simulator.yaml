@@ -20,6 +20,7 @@ spec:
       containers:
         - name: quote-simulator
           {{- include "rialto.container" . | nindent 10 }}
+          {{- with include "rialto.env" (list .) }}{{ . | nindent 10 }}{{ end }}
           args: [quote-simulator, "--health=0.0.0.0:7201"]
           {{- include "rialto.probes" . | nindent 10 }}
           resources: {{ toJson .Values.quoteProxy.resources }}

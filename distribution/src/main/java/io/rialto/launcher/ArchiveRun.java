@@ -1,5 +1,6 @@
 package io.rialto.launcher;
 
+import io.rialto.logging.Logging;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ public final class ArchiveRun {
 
   /** The argument is the cluster's directory. Exits with the code of the first failure. */
   public static void main(String[] arguments) throws IOException {
+    Logging.startForSubcommand();
     Path cluster = Path.of(arguments[0]);
     Path workload =
         Files.writeString(

@@ -20,6 +20,7 @@ import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.Subcommands;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
+import io.rialto.logging.Logging;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.Build;
 import io.rialto.proto.shape.SavedText;
@@ -49,6 +50,7 @@ public final class RialtoMain implements Runnable {
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
+    Logging.startForSubcommand();
     ParentWatch.start();
     // Without a subcommand before it, nothing is a user's text.
     boolean beginsWithFile = arguments.length > 0 && arguments[0].startsWith("@");

@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
 import io.rialto.proto.shape.SavedText;
@@ -37,6 +38,7 @@ public final class QuoteProxyMain {
   /** Runs one verb until it ends or the process is told to stop. */
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
+    Logging.startForServer();
     LogRotation.start();
     System.exit(commandLine().execute(SavedText.withOptionFiles(arguments)));
   }

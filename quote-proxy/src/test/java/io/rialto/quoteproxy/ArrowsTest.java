@@ -37,6 +37,7 @@ class ArrowsTest {
                             "io.rialto.tls..",
                             "io.rialto.files..",
                             "io.rialto.net..",
+                            "io.rialto.logging..",
                             "io.rialto.subprocess..",
                             "io.rialto.metrics.."))))
         .check(module);

@@ -22,6 +22,7 @@ final class Checkout {
       List.of(
           "proto",
           "common/tls",
+          "common/logging",
           "common/metrics",
           "common/net",
           "common/machine",

@@ -94,6 +94,16 @@ class HelmChartIT {
   }
 
   @Test
+  void theLogSettingsReachEveryServerAndTheBackup() throws IOException, InterruptedException {
+    String render = "helm template other " + chart + " --set image=x,logging.level=debug";
+
+    assertThat(kubernetes.ok(render + ",logging.format=json").lines())
+        .filteredOn(line -> line.contains("RIALTO_LOG_LEVEL") && line.contains("RIALTO_LOG_FORMAT"))
+        .hasSize(5);
+    assertThat(kubernetes.run(render + ",logging.format=xml").exitCode()).isNotZero();
+  }
+
+  @Test
   void onlyGatewaysAreScaled() throws IOException, InterruptedException {
     String upgrade = "helm upgrade rialto " + chart + " -n rialto --reuse-values --set ";
 

@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
 import io.rialto.node.ops.ExitCode;
@@ -40,11 +41,9 @@ public final class NodeMain implements Callable<Integer> {
 
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
+    Logging.startForServer();
     LogRotation.start();
     ProcessRestart.allow();
-    // gRPC and Netty log through the JDK; what they have to say below a warning is for their
-    // authors.
-    java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
     int status =
         new CommandLine(new NodeMain())
             .setParameterExceptionHandler(NodeMain::refuseOptions)
@@ -99,7 +98,12 @@ public final class NodeMain implements Callable<Integer> {
           node.stop();
           stopped.countDown();
         };
-    Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+    } catch (IllegalStateException exiting) {
+      LOG.info("stopped while starting: {}", exiting.getMessage());
+      return;
+    }
     node.start();
     hasStarted.set(true);
     stopped.await();

@@ -377,6 +377,7 @@ class ArrowsTest {
                             "io.rialto.tls..",
                             "io.rialto.files..",
                             "io.rialto.net..",
+                            "io.rialto.logging..",
                             "io.rialto.ratis..",
                             "io.rialto.machine..",
                             "io.rialto.metrics.."))))

@@ -64,8 +64,7 @@ abstract class NetworkTrial {
                     BuiltPrograms.find(),
                     line -> {});
     for (String node : cluster.nodes()) {
-      cluster.setEnvironment(
-          node, Map.of("JAVA_TOOL_OPTIONS", "-Dorg.slf4j.simpleLogger.log.io.rialto=debug"));
+      cluster.setEnvironment(node, Map.of("RIALTO_LOG_LEVEL", "io.rialto=debug"));
     }
     cluster.startNodes();
     statuses = new NodeStatuses(cluster.file());

@@ -81,7 +81,13 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
   static void logTruncations(ProcessCluster cluster) throws ClusterException {
     for (String node : cluster.nodes()) {
       cluster.setEnvironment(
-          node, Map.of("JDK_JAVA_OPTIONS", "-Dorg.slf4j.simpleLogger.log." + LOG_WORKER + "=info"));
+          node,
+          Map.of(
+              "RIALTO_LOG_LEVEL",
+              LOG_WORKER + "=info",
+              // For 0.4.0 and earlier.
+              "JDK_JAVA_OPTIONS",
+              "-Dorg.slf4j.simpleLogger.log." + LOG_WORKER + "=info"));
     }
   }
 

@@ -23,7 +23,9 @@ public final class LogTail {
         return "\n  (nothing: it was ended before it had written a line)";
       }
       int from = Math.max(0, lines.size() - ClusterLimits.LOG_LINES_SHOWN);
-      lines.subList(from, lines.size()).forEach(line -> tail.append("\n  ").append(line));
+      lines
+          .subList(from, lines.size())
+          .forEach(line -> tail.append("\n  ").append(LogLine.text(line)));
     } catch (IOException e) {
       tail.append("\n  (it cannot be read: ").append(Reason.of(e)).append(')');
     }

@@ -1,5 +1,6 @@
 package io.rialto.admin.helper;
 
+import io.rialto.admin.cluster.LogLine;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ final class HaltLine {
       Pattern.compile("(?:halting with|cannot start,) (exit code \\d+ .*)");
 
   /** With the places in the code that the exception behind it has passed. */
-  private static final int TAIL_BYTES = 16_384;
+  private static final int TAIL_BYTES = 65_536;
 
   /** More behind it is of a later start. */
   private static final int LINES_BEHIND_MAX = 3;
@@ -31,7 +32,7 @@ final class HaltLine {
       String[] lines = new String(tail, StandardCharsets.UTF_8).split("\n", -1);
       int behind = 0;
       for (int i = lines.length - 1; i >= 0 && behind <= LINES_BEHIND_MAX; i--) {
-        Matcher halt = HALT.matcher(lines[i]);
+        Matcher halt = HALT.matcher(LogLine.text(lines[i]));
         if (halt.find()) {
           return Optional.of(halt.group(1));
         }

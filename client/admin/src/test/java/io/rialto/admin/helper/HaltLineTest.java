@@ -33,6 +33,16 @@ class HaltLineTest {
   }
 
   @Test
+  void aJsonLogGivesTheSameReason() throws IOException {
+    String event =
+        """
+        {"level":"ERROR","formattedMessage":"halting with exit code 35 (DIVERGED): \\"n2\\"","throwable":null}
+        """;
+
+    assertThat(of("{truncated\n" + event + "{\n")).contains("exit code 35 (DIVERGED): \"n2\"");
+  }
+
+  @Test
   void whatAnEarlierStartSaidIsNoReasonNow() throws IOException {
     assertThat(of(HALT + "started\nfollows\nleads\nfollows\nserves\n")).isEmpty();
     assertThat(of("started\n")).isEmpty();

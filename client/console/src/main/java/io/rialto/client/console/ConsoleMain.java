@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.logging.Logging;
 import io.rialto.metrics.Build;
 import io.rialto.metrics.LogRotation;
 import picocli.CommandLine;
@@ -13,6 +14,7 @@ public final class ConsoleMain {
   private ConsoleMain() {}
 
   public static void main(String[] arguments) {
+    Logging.startForConsole();
     LogRotation.start();
     CommandLine console = new CommandLine(new ConsoleVerb());
     console.getCommandSpec().version(Build.of(ConsoleMain.class).line());

@@ -1,5 +1,6 @@
 package io.rialto.node.plugged;
 
+import io.rialto.logging.Logging;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.trading.HostedTrading;
@@ -21,7 +22,7 @@ public final class MachineOption {
    * since the nodes did that when they rejected the command.
    */
   public static void replayQuietly() {
-    System.setProperty("org.slf4j.simpleLogger.log." + ServiceCallGuard.class.getName(), "error");
+    Logging.logOnlyErrorsOf(ServiceCallGuard.class);
   }
 
   /** Loads it; throws {@link IllegalArgumentException} with a message fit for users. */
