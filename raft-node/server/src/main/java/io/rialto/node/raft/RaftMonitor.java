@@ -106,7 +106,7 @@ public final class RaftMonitor {
   public LogFigures logFigures() {
     try {
       return started ? LogFigures.of(division.get(), host.snapshotIndex()) : null;
-    } catch (IOException e) {
+    } catch (IOException | IllegalStateException e) {
       LOG.debug("stopping: this node has no log", e);
       return null;
     }

@@ -528,7 +528,11 @@ public final class Sequencer implements AutoCloseable {
   private void fail(EntryInFlight entry, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof NotReplicatedException) {
-      LOG.info("entry {} of term {} failed: {}", entry.number(), entry.term(), cause.getMessage());
+      LOG.debug(
+          "entry {} of term {} was not confirmed: {}",
+          entry.number(),
+          entry.term(),
+          cause.getMessage());
     } else {
       LOG.error("entry {} of term {} failed unforeseen", entry.number(), entry.term(), cause);
     }
