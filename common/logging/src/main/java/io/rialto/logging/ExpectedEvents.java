@@ -38,6 +38,8 @@ final class ExpectedEvents extends TurboFilter {
           // The Raft port is open for longer than Ratis runs. The leader sends the request again.
           new Rule(DIVISION, "Failed appendEntries*", NOT_READY),
           new Rule("SnapshotInstallationHandler", "installSnapshot failed", NOT_READY),
+          // A node is stopped while Ratis opens a long log.
+          new Rule("ratis.util.LifeCycle", "Failed to start", "ILLEGAL TRANSITION"),
           // A request of the former leader was in flight during an election.
           new Rule(DIVISION, "as leader for {} since peerTerm", ""));
 

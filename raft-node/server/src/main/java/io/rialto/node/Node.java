@@ -1,6 +1,7 @@
 package io.rialto.node;
 
 import com.google.common.io.Closer;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
@@ -24,6 +25,9 @@ import io.rialto.node.trading.TradingOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final long START_WAIT_SECONDS_MAX = 5;
 
   private final Closer resources;
   private final Membership membership;
@@ -51,6 +56,7 @@ public final class Node implements AutoCloseable {
   private final DiskGuard diskGuard;
   private final Scrubber scrubber;
   private final HealthReporter health;
+  private final Lock startingParts = new ReentrantLock();
   private boolean isClosed;
   private volatile boolean isStopping;
 
@@ -186,22 +192,34 @@ public final class Node implements AutoCloseable {
       if (!admission.awaitSafeStart()) {
         return;
       }
-      repair.startingRatis();
-      raft.start();
-      diskGuard.start();
-      scrubber.start();
-      status.scrubsWith(scrubber);
-      if (!kind.isEmpty()) {
-        serveClients();
+      startingParts.lock();
+      try {
+        if (!isStopping) {
+          startParts();
+        }
+      } finally {
+        startingParts.unlock();
       }
-      health.start();
-      admission.started();
     } catch (IOException | ForeignDirectoryException | RuntimeException e) {
       if (!isStopping) {
         throw restartIfDamage(repair, e);
       }
-      LOG.info("stopped while starting: {}", e.toString());
+      LOG.info("stopped while starting");
+      LOG.debug("the stop has ended the start", e);
     }
+  }
+
+  private void startParts() throws IOException {
+    repair.startingRatis();
+    raft.start();
+    diskGuard.start();
+    scrubber.start();
+    status.scrubsWith(scrubber);
+    if (!kind.isEmpty()) {
+      serveClients();
+    }
+    health.start();
+    admission.started();
   }
 
   private void serveClients() throws IOException {
@@ -233,10 +251,12 @@ public final class Node implements AutoCloseable {
 
   /**
    * Hands leadership over, answers what is in flight, and takes a snapshot. That is all that an
-   * exiting process needs. It must not wait for {@link #start}, in which Ratis may call the exit.
+   * exiting process needs. It waits only briefly for {@link #start}, in which Ratis may call the
+   * exit.
    */
   void stop() {
     isStopping = true;
+    letPartsFinishStarting();
     HangingRuleWatch watch = new HangingRuleWatch(raft.machine().blueprint(), failStop);
     try (watch) {
       admission.bootstrap().close();
@@ -246,6 +266,14 @@ public final class Node implements AutoCloseable {
       raft.close();
     } catch (IOException e) {
       LOG.warn("Ratis did not close cleanly; the log is safe on disk", e);
+    }
+  }
+
+  /** Ratis reports a close during its start as a failure. */
+  private void letPartsFinishStarting() {
+    if (Uninterruptibles.tryLockUninterruptibly(
+        startingParts, START_WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
+      startingParts.unlock();
     }
   }
 
