@@ -32,6 +32,12 @@ public record NodeConfig(
   }
 
   StoreOptions storeOptions() {
-    return options.memtableBytes().map(StoreOptions::ofMemtables).orElseGet(StoreOptions::standard);
+    return hooks
+        .store()
+        .apply(
+            options
+                .memtableBytes()
+                .map(StoreOptions::ofMemtables)
+                .orElseGet(StoreOptions::standard));
   }
 }

@@ -18,8 +18,11 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.ratis.RaftPort;
 import io.rialto.node.repair.RepairOptions;
 import io.rialto.node.repair.Restart;
+import io.rialto.node.store.ManifestLimit;
+import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
@@ -70,6 +73,7 @@ public final class NodeCluster implements AutoCloseable {
   private final List<String> options = new ArrayList<>();
   private final Map<String, Running> nodes = new ConcurrentHashMap<>();
   private UnaryOperator<String> edit = UnaryOperator.identity();
+  private UnaryOperator<StoreOptions> store = UnaryOperator.identity();
   private String clusterId = "test";
   private Transport transport = Transport.plainText();
 
@@ -111,6 +115,11 @@ public final class NodeCluster implements AutoCloseable {
   /** Rewrites each option of every later start. */
   void editOptions(UnaryOperator<String> next) {
     edit = next;
+  }
+
+  /** From every later start on, each flush and each compaction begins a new MANIFEST. */
+  public void rollManifestsConstantly() {
+    store = standard -> standard.withManifest(new ManifestLimit(1, 0));
   }
 
   /** All nodes, and this fixture's calls, use the certificates in the folder. */
@@ -195,11 +204,14 @@ public final class NodeCluster implements AutoCloseable {
     return config(
         Stream.concat(own, options.stream()).map(edit),
         machine,
-        NodeHooks.watching(
+        new NodeHooks(
             entry -> {
               applied.add(entry);
               return entry;
-            }));
+            },
+            RaftPort.PLAIN,
+            UnaryOperator.identity(),
+            store));
   }
 
   /** From the options of {@code rialto node}. */

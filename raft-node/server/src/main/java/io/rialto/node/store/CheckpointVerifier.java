@@ -113,17 +113,30 @@ public final class CheckpointVerifier {
     }
   }
 
-  /** Throws {@link DamagedFileException} unless the file CURRENT names a manifest that exists. */
+  /**
+   * Throws {@link DamagedFileException} unless the file CURRENT names a manifest that exists. The
+   * database may be open: a rollover changes CURRENT before it deletes the old manifest, and never
+   * uses a name again. So a manifest is lost only if CURRENT still names it after it was missed.
+   */
   static void requireCurrent(Path database) throws IOException {
+    Path manifest = currentManifest(database);
+    while (Files.notExists(manifest)) {
+      Path missed = manifest;
+      manifest = currentManifest(database);
+      if (manifest.equals(missed)) {
+        throw new DamagedFileException(missed, null);
+      }
+    }
+  }
+
+  private static Path currentManifest(Path database) throws IOException {
     Path current = database.resolve("CURRENT");
     String name =
         Files.exists(current) ? Files.readString(current, StandardCharsets.ISO_8859_1) : "";
     if (!name.matches("MANIFEST-\\d+\n")) {
       throw new DamagedFileException(current, null);
     }
-    if (Files.notExists(database.resolve(name.strip()))) {
-      throw new DamagedFileException(database.resolve(name.strip()), null);
-    }
+    return database.resolve(name.strip());
   }
 
   private static Set<String> tablesIn(Path directory) throws IOException {

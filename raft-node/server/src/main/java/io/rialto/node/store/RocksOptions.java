@@ -58,6 +58,9 @@ final class RocksOptions {
   /** Of a memtable, for a filter that spares most looks into it for keys that it does not have. */
   private static final double MEMTABLE_FILTER_SHARE = 0.05;
 
+  /** Of RocksDB's file LOG, which gets a warning for every write stall. */
+  private static final long INFO_LOG_BYTES_MAX = 1L << 20;
+
   /** A cache of 1 MB: a verifier reads no block twice. */
   private static final StoreOptions VERIFYING = new StoreOptions(1L << 20, 1L << 20, 1, 1);
 
@@ -85,8 +88,12 @@ final class RocksOptions {
   DBOptions database() {
     WriteBufferManager writeBuffers =
         resources.add(new WriteBufferManager(options.memtableBytes(), blockCache));
+    Properties withoutSetter = new Properties();
+    withoutSetter.setProperty(
+        "max_manifest_space_amp_pct", Integer.toString(options.manifest().growthPercent()));
     return resources.add(
-        new DBOptions()
+        DBOptions.getDBOptionsFromProps(withoutSetter)
+            .setMaxManifestFileSize(options.manifest().bytes())
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
             .setAtomicFlush(true)
@@ -95,6 +102,7 @@ final class RocksOptions {
             .setMaxBackgroundJobs(options.backgroundJobs())
             .setMaxOpenFiles(options.openFilesMax())
             .setTableCacheNumshardbits(CACHE_SHARD_BITS)
+            .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
             .setKeepLogFileNum(2)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL));
   }

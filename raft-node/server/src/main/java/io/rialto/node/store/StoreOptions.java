@@ -17,7 +17,8 @@ public record StoreOptions(
     long memtableBytes,
     int backgroundJobs,
     int openFilesMax,
-    boolean compacts) {
+    boolean compacts,
+    ManifestLimit manifest) {
 
   private static final int OPEN_FILES_MAX = 512;
   private static final int MEMORY_SHARE = 16;
@@ -27,11 +28,18 @@ public record StoreOptions(
 
   public StoreOptions(
       long blockCacheBytes, long memtableBytes, int backgroundJobs, int openFilesMax) {
-    this(blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, true);
+    this(
+        blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, true, ManifestLimit.STANDARD);
   }
 
   public StoreOptions compacting(boolean enabled) {
-    return new StoreOptions(blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, enabled);
+    return new StoreOptions(
+        blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, enabled, manifest);
+  }
+
+  public StoreOptions withManifest(ManifestLimit limit) {
+    return new StoreOptions(
+        blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, compacts, limit);
   }
 
   /** For the memory of this machine, or of the container that the process runs in. */
