@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -59,14 +60,16 @@ public final class CheckpointMark {
 
   private static <T> T look(Path directory, BiFunction<RocksDB, StateReader, T> reader)
       throws RocksDBException {
-    List<ColumnFamilyDescriptor> families =
-        List.of(
-            new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY),
-            new ColumnFamilyDescriptor(StateStore.STATE),
-            new ColumnFamilyDescriptor(StateStore.AUDIT));
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (NativeResources resources = new NativeResources()) {
       DBOptions options = resources.add(new DBOptions().setMaxOpenFiles(FILES_MAX));
+      // A descriptor without options makes its own, with a block cache that nothing ever frees.
+      ColumnFamilyOptions family = resources.add(new ColumnFamilyOptions());
+      List<ColumnFamilyDescriptor> families =
+          List.of(
+              new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),
+              new ColumnFamilyDescriptor(StateStore.STATE, family),
+              new ColumnFamilyDescriptor(StateStore.AUDIT, family));
       RocksDB database =
           resources.add(RocksDB.openReadOnly(options, directory.toString(), families, handles));
       handles.forEach(resources::add);

@@ -59,7 +59,7 @@ public final class StateStore implements AutoCloseable {
   private static final String WRITE_STALLS = "rocksdb.cf-write-stall-stats";
 
   private final Consumer<StoreException> failed;
-  private final NativeResources resources = new NativeResources();
+  private final NativeResources resources;
   private final RocksDB database;
   private final Path directory;
   private final ColumnFamilyHandle state;
@@ -90,8 +90,13 @@ public final class StateStore implements AutoCloseable {
   private int users = 1;
   private boolean closed;
 
-  private StateStore(Path directory, StoreOptions options, Consumer<StoreException> failed)
+  private StateStore(
+      Path directory,
+      StoreOptions options,
+      Consumer<StoreException> failed,
+      NativeResources resources)
       throws RocksDBException {
+    this.resources = resources;
     this.failed = failed;
     this.directory = directory;
     compacts = new AtomicBoolean(options.compacts());
@@ -141,10 +146,18 @@ public final class StateStore implements AutoCloseable {
     // Does nothing where NativeLibrary has chosen the place.
     RocksDB.loadLibrary();
     ManifestRecords.requireKnownTypes(directory);
+    NativeResources resources = new NativeResources();
+    StateStore store = null;
     try {
-      return new StateStore(directory, options, failed);
+      store = new StateStore(directory, options, failed, resources);
+      return store;
     } catch (RocksDBException e) {
       throw new StoreException("cannot open the state in " + directory, e);
+    } finally {
+      // A backup service outlives the damaged checkpoints that it is sent.
+      if (store == null) {
+        resources.close();
+      }
     }
   }
 
