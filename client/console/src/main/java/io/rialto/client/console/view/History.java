@@ -24,8 +24,6 @@ public final class History {
   /** By figure, then by whose it is. Guarded by this. */
   private final Map<String, Map<String, Series>> figures = new TreeMap<>();
 
-  private int count;
-
   /**
    * @param figure null if it is not known
    */
@@ -34,14 +32,19 @@ public final class History {
     Map<String, Series> ofAll = figures.computeIfAbsent(name, x -> new TreeMap<>());
     Series series = ofAll.get(whose);
     if (series == null) {
-      if (figure == null || count == ConsoleLimits.SERIES_MAX) {
+      if (figure == null || !makeRoom(second)) {
         return;
       }
-      count++;
       series = new Series(second);
       ofAll.put(whose, series);
     }
     series.add(second, figure == null ? Double.NaN : figure);
+  }
+
+  /** Hosts come and go, and those that have gone must not use up the limit. */
+  private boolean makeRoom(long second) {
+    figures.values().forEach(ofAll -> ofAll.values().removeIf(series -> series.isOver(second)));
+    return figures.values().stream().mapToInt(Map::size).sum() < ConsoleLimits.SERIES_MAX;
   }
 
   /**

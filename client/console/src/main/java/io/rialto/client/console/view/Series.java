@@ -55,6 +55,11 @@ final class Series {
     }
   }
 
+  /** Whether even the day's chart shows nothing of it at a second. */
+  boolean isOver(long second) {
+    return second / SECONDS_PER_MINUTE - latestSecond / SECONDS_PER_MINUTE >= minutes.length;
+  }
+
   /** The hour up to a second, the latest last; NaN where nothing is known. */
   float[] hour(long endSecond) {
     return upTo(seconds, endSecond, latestSecond);
