@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.admin.BackupMarkGossip;
 import io.rialto.node.ingress.admin.ClusterService;
 import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.ops.DiskGuard;
@@ -53,6 +54,7 @@ public final class Node implements AutoCloseable {
   private final Admission admission;
   private final ClusterService status;
   private final Ingress ingress;
+  private final BackupMarkGossip backupMarks;
   private final DiskGuard diskGuard;
   private final Scrubber scrubber;
   private final HealthReporter health;
@@ -126,6 +128,8 @@ public final class Node implements AutoCloseable {
             new HostReader(directory.path()));
     ingress = openIngress(options, directory, isFirstStart);
     status.serves(ingress);
+    backupMarks = new BackupMarkGossip(raft.backups(), ingress.peers(), membership.clusterId());
+    resources.register(backupMarks::close);
 
     diskGuard =
         new DiskGuard(
@@ -218,6 +222,7 @@ public final class Node implements AutoCloseable {
     if (!kind.isEmpty()) {
       serveClients();
     }
+    backupMarks.start();
     health.start();
     admission.started();
   }
@@ -261,6 +266,7 @@ public final class Node implements AutoCloseable {
     try (watch) {
       admission.bootstrap().close();
       scrubber.close();
+      backupMarks.close();
       LeadershipTransfer.beforeStop(raft, ingress, membership.otherIds());
       ingress.close();
       raft.close();

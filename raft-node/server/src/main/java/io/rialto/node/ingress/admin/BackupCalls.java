@@ -23,6 +23,7 @@ import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.BackupFile;
+import io.rialto.proto.cluster.BackupMarksReply;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
@@ -225,6 +226,19 @@ final class BackupCalls {
       out.onNext(BackupTakenReply.getDefaultInstance());
       out.onCompleted();
     } catch (IOException | NotOpenException e) {
+      fail(out, Status.UNAVAILABLE, e.getMessage(), e);
+    }
+  }
+
+  void marks(StreamObserver<BackupMarksReply> out) {
+    try {
+      out.onNext(
+          BackupMarkProtos.toReply(backups.known())
+              .setClusterId(membership.clusterId())
+              .setClusterLife(standing.get().clusterLife())
+              .build());
+      out.onCompleted();
+    } catch (NotOpenException e) {
       fail(out, Status.UNAVAILABLE, e.getMessage(), e);
     }
   }

@@ -27,6 +27,8 @@ import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.repair.Scrubber;
 import io.rialto.node.sequencer.AnswerFigures;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.cluster.BackupMarksReply;
+import io.rialto.proto.cluster.BackupMarksRequest;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
@@ -324,6 +326,12 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   @Override
   public void backupTaken(BackupTakenRequest request, StreamObserver<BackupTakenReply> replies) {
     backups.taken(request, replies);
+  }
+
+  @Override
+  public void readBackupMarks(
+      BackupMarksRequest request, StreamObserver<BackupMarksReply> replies) {
+    backups.marks(replies);
   }
 
   /** What the engine could not do now, it may do when asked again. */

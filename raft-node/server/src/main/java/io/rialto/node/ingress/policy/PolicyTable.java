@@ -102,6 +102,7 @@ final class PolicyTable {
     row(ClusterGrpc.getRemoveMemberMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getBackupMethod(), ADMINISTRATOR, LOCAL, FILE_LIST, 64);
     row(ClusterGrpc.getBackupTakenMethod(), ADMINISTRATOR, LOCAL, SMALL, 64);
+    row(ClusterGrpc.getReadBackupMarksMethod(), NODE, LOCAL, SMALL, 64);
 
     row(PeersGrpc.getReportHashMethod(), NODE, LOCAL, MEDIUM, 1_024);
     row(PeersGrpc.getLoseLeaderMethod(), NODE, LOCAL, MEDIUM, 1_024);

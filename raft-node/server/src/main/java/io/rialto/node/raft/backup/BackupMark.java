@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
  * @param timeMillis when it was taken, in milliseconds since 1970
  * @param everyMillis how soon the next one was to follow; 0 if nobody said
  * @param previousMillis when the folder's backup before it was taken; 0 if there was none
+ * @param version see {@link KnownMarks}
  */
 public record BackupMark(
     String host,
@@ -17,7 +18,8 @@ public record BackupMark(
     long logIndex,
     long timeMillis,
     long everyMillis,
-    long previousMillis) {
+    long previousMillis,
+    long version) {
   /** How long log is kept for a folder that has had one backup, without a schedule. */
   static final int BACKUP_TRIAL_DAYS = 8;
 
@@ -26,8 +28,23 @@ public record BackupMark(
 
   static final BackupMark NONE = new BackupMark("", "", 0, 0, 0, 0);
 
+  /** As a backup reports it: without a version. */
+  public BackupMark(
+      String host,
+      String folder,
+      long logIndex,
+      long timeMillis,
+      long everyMillis,
+      long previousMillis) {
+    this(host, folder, logIndex, timeMillis, everyMillis, previousMillis, 0);
+  }
+
   BackupMark every(long millis) {
-    return new BackupMark(host, folder, logIndex, timeMillis, millis, previousMillis);
+    return new BackupMark(host, folder, logIndex, timeMillis, millis, previousMillis, version);
+  }
+
+  BackupMark withVersion(long next) {
+    return new BackupMark(host, folder, logIndex, timeMillis, everyMillis, previousMillis, next);
   }
 
   boolean isScheduled() {

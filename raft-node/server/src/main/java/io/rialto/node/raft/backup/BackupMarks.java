@@ -12,27 +12,50 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One mark for each backup folder, kept in a file. The first mark has the keys that releases with a
- * single mark wrote. Not thread-safe.
+ * single mark wrote, and releases without versions and removals ignore their keys. Not thread-safe.
  */
 final class BackupMarks {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMarks.class);
 
+  private static final String REMOVAL = "removal.";
+  private static final String LOST_INDEX = "lostIndex";
+
   private final Path file;
-  private List<BackupMark> marks;
+  private KnownMarks known;
+  private long lostIndex;
 
   BackupMarks(Path file) throws IOException {
     this.file = file;
-    this.marks = read(file);
+    Properties properties = read(file);
+    known = new KnownMarks(marksIn(properties), removalsIn(properties));
+    lostIndex = number(properties, LOST_INDEX);
+  }
+
+  KnownMarks known() {
+    return known;
+  }
+
+  /** The last entry that this node let go before a backup had it; 0 if there is none. */
+  long lostIndex() {
+    return lostIndex;
+  }
+
+  /** Holds until the next restart even if it cannot be written. */
+  void lostThrough(long index) throws IOException {
+    lostIndex = index;
+    write(known);
   }
 
   /** The one that goes furthest, expired or not. */
   BackupMark latest() {
-    return marks.stream()
+    return known.marks().stream()
         .filter(mark -> mark.logIndex() > 0)
         .max(Comparator.comparingLong(BackupMark::logIndex))
         .orElse(BackupMark.NONE);
@@ -40,33 +63,45 @@ final class BackupMarks {
 
   /** Those that have not expired. */
   List<BackupMark> current(long nowMillis) {
-    return marks.stream().filter(mark -> !mark.hasExpired(nowMillis)).toList();
+    return known.marks().stream().filter(mark -> !mark.hasExpired(nowMillis)).toList();
   }
 
-  /** Takes a good backup's mark, or one without an index from a scheduled backup that failed. */
-  void put(BackupMark told, long nowMillis) throws IOException {
-    Optional<BackupMark> own = marks.stream().filter(told::isOfSameFolder).findFirst();
+  /**
+   * Takes a good backup's mark, or one without an index from a scheduled backup that failed.
+   *
+   * @param appliedIndex the last entry that this node has applied
+   */
+  void put(BackupMark told, long appliedIndex, long nowMillis) throws IOException {
+    long version = known.nextVersion(Math.max(appliedIndex, told.logIndex()));
+    Optional<BackupMark> own = known.marks().stream().filter(told::isOfSameFolder).findFirst();
     long everyMillis = told.everyMillis();
     if (everyMillis == 0) {
       // One by hand, in between, ends no schedule.
       everyMillis = own.map(BackupMark::everyMillis).orElse(0L);
     }
     BackupMark mark =
-        own.filter(known -> known.logIndex() > told.logIndex()).orElse(told).every(everyMillis);
+        own.filter(old -> old.logIndex() > told.logIndex())
+            .orElse(told)
+            .every(everyMillis)
+            .withVersion(version);
     if (mark.logIndex() == 0 && !mark.isScheduled()) {
       return;
     }
-    List<BackupMark> next = new ArrayList<>(marks);
-    next.removeIf(old -> told.isOfSameFolder(old) || supersedes(told, old));
-    if (told.logIndex() > 0) {
-      next.removeIf(old -> old.hasExpired(nowMillis));
+    List<BackupMark> next = new ArrayList<>();
+    List<MarkRemoval> removals = new ArrayList<>(known.removals());
+    next.add(mark);
+    for (BackupMark old : known.marks().stream().sorted(KnownMarks.BY_IMPORTANCE).toList()) {
+      // An expired mark leaves no removal, so that one node's wrong clock ends none elsewhere.
+      if (told.isOfSameFolder(old) || (told.logIndex() > 0 && old.hasExpired(nowMillis))) {
+        continue;
+      }
+      if (supersedes(told, old) || next.size() == Limits.BACKUP_FOLDERS_MAX) {
+        removals.add(MarkRemoval.of(old, version));
+      } else {
+        next.add(old);
+      }
     }
-    next.sort(
-        Comparator.comparing(BackupMark::isScheduled)
-            .thenComparingLong(BackupMark::timeMillis)
-            .reversed());
-    next.add(0, mark);
-    write(next.subList(0, Math.min(next.size(), Limits.BACKUP_FOLDERS_MAX)));
+    write(new KnownMarks(next, removals));
   }
 
   /**
@@ -88,34 +123,61 @@ final class BackupMarks {
   }
 
   /** Drops the marks of a path on any host, and one that names no folder. */
-  void forget(String folder) throws IOException {
+  void forget(String folder, long appliedIndex) throws IOException {
+    long version = known.nextVersion(appliedIndex);
     write(
-        marks.stream()
-            .filter(mark -> !mark.folder().equals(folder) && !mark.folder().isEmpty())
-            .toList());
+        known.merge(
+            new KnownMarks(
+                List.of(),
+                List.of(
+                    MarkRemoval.forgetting(folder, version),
+                    MarkRemoval.forgetting("", version)))));
+  }
+
+  /** Adds what another node knows. Returns whether that was anything new. */
+  boolean learn(KnownMarks other, long nowMillis) throws IOException {
+    List<BackupMark> current =
+        other.marks().stream().filter(mark -> !mark.hasExpired(nowMillis)).toList();
+    KnownMarks merged = known.merge(new KnownMarks(current, other.removals()));
+    boolean isNew =
+        !Set.copyOf(merged.marks()).equals(Set.copyOf(known.marks()))
+            || !merged.removals().equals(known.removals());
+    if (isNew) {
+      write(merged);
+    }
+    return isNew;
   }
 
   private static String prefix(int number) {
     return number == 0 ? "" : number + ".";
   }
 
-  private void write(List<BackupMark> next) throws IOException {
+  private void write(KnownMarks next) throws IOException {
     Properties properties = new Properties();
-    for (int i = 0; i < next.size(); i++) {
-      BackupMark mark = next.get(i);
+    for (int i = 0; i < next.marks().size(); i++) {
+      BackupMark mark = next.marks().get(i);
       properties.setProperty(prefix(i) + "host", mark.host());
       properties.setProperty(prefix(i) + "folder", mark.folder());
       properties.setProperty(prefix(i) + "logIndex", Long.toString(mark.logIndex()));
       properties.setProperty(prefix(i) + "timeMillis", Long.toString(mark.timeMillis()));
       properties.setProperty(prefix(i) + "everyMillis", Long.toString(mark.everyMillis()));
       properties.setProperty(prefix(i) + "previousMillis", Long.toString(mark.previousMillis()));
+      properties.setProperty(prefix(i) + "version", Long.toString(mark.version()));
     }
+    for (int i = 0; i < next.removals().size(); i++) {
+      MarkRemoval removal = next.removals().get(i);
+      properties.setProperty(REMOVAL + prefix(i) + "host", removal.host());
+      properties.setProperty(REMOVAL + prefix(i) + "folder", removal.folder());
+      properties.setProperty(REMOVAL + prefix(i) + "logIndex", Long.toString(removal.logIndex()));
+      properties.setProperty(REMOVAL + prefix(i) + "version", Long.toString(removal.version()));
+    }
+    properties.setProperty(LOST_INDEX, Long.toString(lostIndex));
     DurableFiles.write(file, properties, "How far the backups in each folder go");
-    marks = List.copyOf(next);
+    known = next;
   }
 
   /** A damaged file costs no more than the next backup's continuity. */
-  private static List<BackupMark> read(Path file) throws IOException {
+  private static Properties read(Path file) throws IOException {
     Properties properties = new Properties();
     if (Files.exists(file)) {
       try {
@@ -125,6 +187,10 @@ final class BackupMarks {
         LOG.warn("backup: {} is damaged; the next backup replaces it", file, damaged);
       }
     }
+    return properties;
+  }
+
+  private static List<BackupMark> marksIn(Properties properties) {
     List<BackupMark> marks = new ArrayList<>();
     for (int i = 0; i < Limits.BACKUP_FOLDERS_MAX; i++) {
       BackupMark mark =
@@ -134,12 +200,28 @@ final class BackupMarks {
               number(properties, prefix(i) + "logIndex"),
               number(properties, prefix(i) + "timeMillis"),
               number(properties, prefix(i) + "everyMillis"),
-              number(properties, prefix(i) + "previousMillis"));
+              number(properties, prefix(i) + "previousMillis"),
+              number(properties, prefix(i) + "version"));
       if (mark.logIndex() > 0 || mark.isScheduled()) {
         marks.add(mark);
       }
     }
     return marks;
+  }
+
+  private static List<MarkRemoval> removalsIn(Properties properties) {
+    return IntStream.range(0, KnownMarks.REMOVALS_MAX)
+        .mapToObj(i -> REMOVAL + prefix(i))
+        // Without its host, a removal would hold for every host.
+        .filter(key -> properties.containsKey(key + "host"))
+        .map(
+            key ->
+                new MarkRemoval(
+                    properties.getProperty(key + "host"),
+                    properties.getProperty(key + "folder", ""),
+                    number(properties, key + "logIndex"),
+                    number(properties, key + "version")))
+        .toList();
   }
 
   private static long number(Properties properties, String name) {

@@ -31,6 +31,7 @@ public final class NodeBackups {
   private final SnapshotScheduler snapshotScheduler;
   private final LogEnd flushed;
   private final FileHashes hashes = new FileHashes();
+  private volatile boolean isInformed;
   private String logged;
   private long loggedNanos;
 
@@ -115,19 +116,38 @@ public final class NodeBackups {
     return damage;
   }
 
-  /** The latest good one that this node was told of. */
+  /** The latest good one that this node knows of. */
   public BackupMark latest() {
     return host.keptLog().latest();
   }
 
   /** A backup has been taken, of whichever node, or a scheduled one has failed. */
   public void taken(BackupMark mark) throws IOException {
-    host.keptLog().backedUp(mark);
+    host.keptLog().backedUp(mark, appliedIndex());
   }
 
   /** No more backups go to a folder. */
   public void forget(String folder) throws IOException {
-    host.keptLog().forget(folder);
+    host.keptLog().forget(folder, appliedIndex());
+  }
+
+  private long appliedIndex() {
+    return host.getLastAppliedTermIndex().getIndex();
+  }
+
+  /** For the other nodes. */
+  public KnownMarks known() {
+    return host.keptLog().known();
+  }
+
+  /** Adds what another node knows. */
+  public void learn(KnownMarks other) throws IOException {
+    host.keptLog().learn(other);
+  }
+
+  /** This node has learned what it missed while it was down, or has given up on that. */
+  public void informed() {
+    isInformed = true;
   }
 
   /** Bytes of log that wait for a backup, beyond the log that is kept anyway. */
@@ -135,9 +155,13 @@ public final class NodeBackups {
     return host.keptLog().bytes();
   }
 
-  /** What is wrong with the cluster's backups, in words; null while nothing is. */
+  /**
+   * What is wrong with the cluster's backups, in words; null while nothing is, and before {@link
+   * #informed}.
+   */
   public String alarm() {
-    return host.keptLog().alarm();
+    RetainedLog kept = host.keptLog();
+    return isInformed ? kept.alarm() : null;
   }
 
   /** To be called now and then, by one thread: says in the log what is wrong. */

@@ -45,9 +45,6 @@ public final class RetainedLog {
   private final BackupMarks marks;
   private final LongSupplier nowMillis;
 
-  /** The last entry that was let go before a backup had it; 0 if there is none. */
-  private long lostIndex;
-
   /**
    * @param group the engine's directory of a group
    * @param bytesMax kept beyond the engine's own log
@@ -124,13 +121,17 @@ public final class RetainedLog {
   private void letGoOfTooMuch() throws IOException {
     List<LogSegment> alone = keptAlone();
     long bytes = bytes(alone);
+    long lostIndex = 0;
     for (LogSegment oldest : alone) {
       if (bytes <= bytesMax) {
-        return;
+        break;
       }
       bytes -= Files.size(oldest.file());
       Files.delete(oldest.file());
       lostIndex = oldest.end();
+    }
+    if (lostIndex > 0) {
+      marks.lostThrough(lostIndex);
     }
   }
 
@@ -162,7 +163,8 @@ public final class RetainedLog {
   /** The last entry that no folder waits for. A trial that has a gap already waits no longer. */
   private long heldByAll() {
     return marks.current(nowMillis.getAsLong()).stream()
-        .filter(mark -> mark.logIndex() > 0 && !(mark.isTrial() && lostIndex > mark.logIndex()))
+        .filter(
+            mark -> mark.logIndex() > 0 && !(mark.isTrial() && marks.lostIndex() > mark.logIndex()))
         .mapToLong(BackupMark::logIndex)
         .min()
         .orElse(Long.MAX_VALUE);
@@ -178,8 +180,8 @@ public final class RetainedLog {
   }
 
   /** Notes how a backup ended: what only its folder needed is let go. */
-  synchronized void backedUp(BackupMark taken) throws IOException {
-    marks.put(taken, nowMillis.getAsLong());
+  synchronized void backedUp(BackupMark taken, long appliedIndex) throws IOException {
+    marks.put(taken, appliedIndex, nowMillis.getAsLong());
     letGoOfUnneeded();
   }
 
@@ -189,9 +191,20 @@ public final class RetainedLog {
   }
 
   /** No more backups go to a folder. */
-  synchronized void forget(String folder) throws IOException {
-    marks.forget(folder);
+  synchronized void forget(String folder, long appliedIndex) throws IOException {
+    marks.forget(folder, appliedIndex);
     letGoOfUnneeded();
+  }
+
+  synchronized KnownMarks known() {
+    return marks.known();
+  }
+
+  /** Adds what another node knows of the backups. */
+  synchronized void learn(KnownMarks other) throws IOException {
+    if (marks.learn(other, nowMillis.getAsLong())) {
+      letGoOfUnneeded();
+    }
   }
 
   /**
@@ -220,10 +233,10 @@ public final class RetainedLog {
     if (mark.logIndex() == 0) {
       return Optional.of("none has succeeded yet, and one was to be made every " + every);
     }
-    if (lostIndex > mark.logIndex() && !mark.isTrial()) {
+    if (marks.lostIndex() > mark.logIndex() && !mark.isTrial()) {
       return Optional.of(
           "the log up to entry "
-              + lostIndex
+              + marks.lostIndex()
               + " was let go before a backup had it, since more than "
               + bytesMax
               + " bytes waited: no moment between entry "

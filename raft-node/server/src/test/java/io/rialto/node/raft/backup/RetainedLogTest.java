@@ -70,7 +70,7 @@ class RetainedLogTest {
 
   @Test
   void whatTheLatestBackupLacksStaysUntilTheNextHasItAlsoOverARestart() throws IOException {
-    open(Long.MAX_VALUE).backedUp(mark("/b", 15, 1, 0));
+    open(Long.MAX_VALUE).backedUp(mark("/b", 15, 1, 0), 0);
     RetainedLog log = open(Long.MAX_VALUE);
 
     log.keep(45);
@@ -83,7 +83,7 @@ class RetainedLogTest {
     assertThat(log.holding(50)).isPresent();
     assertThat(log.bytes()).isEqualTo(3 * FILE_BYTES);
 
-    log.backedUp(mark("/b", 29, 2, 0));
+    log.backedUp(mark("/b", 29, 2, 0), 0);
 
     assertThat(log.holding(29)).isEmpty();
     assertThat(log.holding(30)).isPresent();
@@ -93,7 +93,7 @@ class RetainedLogTest {
   @Test
   void beyondTheBoundTheOldestGoesWithAnAlarmUntilABackupIsBehindIt() throws IOException {
     RetainedLog log = open(2 * FILE_BYTES);
-    log.backedUp(mark("/b", 5, 1, 0));
+    log.backedUp(mark("/b", 5, 1, 0), 0);
     log.keep(50);
     assertThat(log.alarm()).as("the engine has them all").isNull();
     engineDeletesAllBut("log_inprogress_50");
@@ -102,14 +102,15 @@ class RetainedLogTest {
 
     assertThat(log.bytes()).isEqualTo(2 * FILE_BYTES);
     assertThat(log.alarm()).contains("up to entry 29", "between entry 5");
-    log.backedUp(mark("/b", 50, 2, 0));
+    assertThat(open(2 * FILE_BYTES).alarm()).as("after a restart").isEqualTo(log.alarm());
+    log.backedUp(mark("/b", 50, 2, 0), 0);
     assertThat(log.alarm()).isNull();
   }
 
   @Test
   void aBackupThatIsOverdueIsAnAlarm() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/b", 5, HOUR_MILLIS, HOUR_MILLIS));
+    log.backedUp(mark("/b", 5, HOUR_MILLIS, HOUR_MILLIS), 0);
 
     nowMillis = 3 * HOUR_MILLIS;
     assertThat(log.alarm()).isNull();
@@ -120,26 +121,26 @@ class RetainedLogTest {
   @Test
   void aBackupIntoAnotherFolderTakesNoLogFromTheRegularOne() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/regular", 15, 1, 0));
+    log.backedUp(mark("/regular", 15, 1, 0), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
 
-    log.backedUp(trial("/one-off", 50));
-    log.backedUp(new BackupMark("host", "/copy-of-regular", 51, 3, 0, 1));
-    log.backedUp(new BackupMark("other-host", "/regular", 52, 4, 0, 0));
+    log.backedUp(trial("/one-off", 50), 0);
+    log.backedUp(new BackupMark("host", "/copy-of-regular", 51, 3, 0, 1), 0);
+    log.backedUp(new BackupMark("other-host", "/regular", 52, 4, 0, 0), 0);
     log = open(Long.MAX_VALUE);
     log.keep(52);
 
     assertThat(log.holding(16)).isPresent();
     assertThat(log.latest().logIndex()).isEqualTo(52);
-    log.backedUp(mark("/regular", 53, 5, 0));
+    log.backedUp(mark("/regular", 53, 5, 0), 0);
     assertThat(log.bytes()).isZero();
   }
 
   @Test
   void aTrialKeepsLogForSomeDaysOnly() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(trial("/trial", 5));
+    log.backedUp(trial("/trial", 5), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
     assertThat(log.holding(6)).isPresent();
@@ -155,7 +156,7 @@ class RetainedLogTest {
   @Test
   void aTrialThatOutgrowsTheBoundEndsWithoutAnAlarm() throws IOException {
     RetainedLog log = open(2 * FILE_BYTES);
-    log.backedUp(trial("/trial", 5));
+    log.backedUp(trial("/trial", 5), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
 
@@ -167,14 +168,14 @@ class RetainedLogTest {
 
   @Test
   void aScheduleThatHasNeverSucceededIsAnAlarmAlsoOverARestart() throws IOException {
-    open(Long.MAX_VALUE).backedUp(failure("/b"));
+    open(Long.MAX_VALUE).backedUp(failure("/b"), 0);
     RetainedLog log = open(Long.MAX_VALUE);
 
     assertThat(log.alarm()).contains("none has succeeded yet", "/b on host");
     assertThat(log.latest().timeMillis()).isZero();
-    log.backedUp(mark("/another", 5, 1, HOUR_MILLIS));
+    log.backedUp(mark("/another", 5, 1, HOUR_MILLIS), 0);
     assertThat(log.alarm()).isNull();
-    log.backedUp(failure("/another"));
+    log.backedUp(failure("/another"), 0);
     assertThat(log.alarm()).as("one failure is not overdue yet").isNull();
     assertThat(log.latest().logIndex()).isEqualTo(5);
   }
@@ -182,14 +183,29 @@ class RetainedLogTest {
   @Test
   void aFolderThatIsForgottenKeepsNoLogAndRaisesNoAlarm() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/b", 5, 1, HOUR_MILLIS));
+    log.backedUp(mark("/b", 5, 1, HOUR_MILLIS), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
     nowMillis = 1_000 * 24 * HOUR_MILLIS;
-    log.backedUp(mark("/new", 50, nowMillis, HOUR_MILLIS));
+    log.backedUp(mark("/new", 50, nowMillis, HOUR_MILLIS), 0);
     assertThat(log.alarm()).contains("rialto backup /b --forget");
 
-    log.forget("/b");
+    log.forget("/b", 0);
+
+    assertThat(log.bytes()).isZero();
+    assertThat(log.alarm()).isNull();
+  }
+
+  @Test
+  void aBackupThatAnotherNodeKnowsOfReleasesLogAndEndsTheAlarm() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, 1, HOUR_MILLIS), 5);
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+    nowMillis = 3 * HOUR_MILLIS;
+    assertThat(log.alarm()).isNotNull();
+
+    log.learn(new KnownMarks(List.of(mark("/b", 50, nowMillis, HOUR_MILLIS)), List.of()));
 
     assertThat(log.bytes()).isZero();
     assertThat(log.alarm()).isNull();
@@ -203,11 +219,11 @@ class RetainedLogTest {
     RetainedLog log = open(Long.MAX_VALUE);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
-    log.backedUp(trial("/one-off", 50));
+    log.backedUp(trial("/one-off", 50), 0);
     assertThat(log.holding(16)).isPresent();
 
     nowMillis = 3 * HOUR_MILLIS;
-    log.backedUp(new BackupMark("host", "/b", 51, nowMillis, HOUR_MILLIS, 1));
+    log.backedUp(new BackupMark("host", "/b", 51, nowMillis, HOUR_MILLIS, 1), 0);
 
     assertThat(log.bytes()).isZero();
     assertThat(log.alarm()).isNull();
@@ -216,9 +232,9 @@ class RetainedLogTest {
   @Test
   void manyOneOffFoldersDoNotDisplaceASchedule() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/b", 5, 0, HOUR_MILLIS));
+    log.backedUp(mark("/b", 5, 0, HOUR_MILLIS), 0);
     for (int i = 0; i <= Limits.BACKUP_FOLDERS_MAX; i++) {
-      log.backedUp(trial("/trial-" + i, 50));
+      log.backedUp(trial("/trial-" + i, 50), 0);
     }
 
     log.keep(50);
@@ -230,7 +246,7 @@ class RetainedLogTest {
   @Test
   void aRestartDeletesWhatACallWasSendingAndNoLogThatWaits() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/b", 5, 1, 0));
+    log.backedUp(mark("/b", 5, 1, 0), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
     Path sent = Files.createDirectories(log.forCall("killed"));
@@ -246,7 +262,7 @@ class RetainedLogTest {
   @Test
   void aDamagedSegmentIsDiscardedAlone() throws IOException {
     RetainedLog log = open(Long.MAX_VALUE);
-    log.backedUp(mark("/b", 5, 1, 0));
+    log.backedUp(mark("/b", 5, 1, 0), 0);
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
 
