@@ -1,5 +1,6 @@
 package io.rialto.node.uptime;
 
+import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** What processes and their files take at one moment, as named figures. Needs Linux. */
 final class Footprint {
@@ -32,8 +32,12 @@ final class Footprint {
 
   void addProcess(String name, ProcessHandle process) throws IOException {
     Path proc = Path.of("/proc", Long.toString(process.pid()));
-    put(name + " descriptors", count(proc.resolve("fd")));
-    put(name + " threads", count(proc.resolve("task")));
+    for (Path descriptor : Directories.inside(proc.resolve("fd"))) {
+      // RocksDB keeps live SSTs open, up to a limit. A deleted file's target has a suffix.
+      boolean isTable = target(descriptor).endsWith(".sst");
+      figures.merge(name + (isTable ? " open SSTs" : " descriptors"), 1L, Long::sum);
+    }
+    put(name + " threads", Directories.inside(proc.resolve("task")).size());
     for (String line : Files.readAllLines(proc.resolve("status"))) {
       if (line.startsWith("VmRSS:")) {
         put(name + " RSS bytes", bytes(line));
@@ -47,9 +51,11 @@ final class Footprint {
     return Long.parseLong(kilobytes.replaceAll("\\D", "")) << 10;
   }
 
-  private static long count(Path directory) throws IOException {
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.count();
+  private static String target(Path descriptor) throws IOException {
+    try {
+      return Files.readSymbolicLink(descriptor).toString();
+    } catch (NoSuchFileException closed) {
+      return "";
     }
   }
 
