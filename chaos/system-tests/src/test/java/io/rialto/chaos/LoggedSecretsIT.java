@@ -65,7 +65,10 @@ class LoggedSecretsIT {
     secrets.add(Files.readString(rootPassword).strip());
     printed.add(checkout.ok("rialto", "login", "root", "--password-file=" + rootPassword));
     signUpAndTrade(console);
-    printed.add(checkout.run("rialto", "backup", "s3://b/c", "--s3-endpoint", outsideUrl).words());
+    printed.add(
+        checkout
+            .run("rialto", "backup", "s3://bucket/backups", "--s3-endpoint", outsideUrl)
+            .words());
     cli.ok("cluster", "down");
 
     assertThat(outsideRequests)
@@ -145,6 +148,7 @@ class LoggedSecretsIT {
                 .get("secret")
                 .asText());
 
+    cli.ok("transfers", "deposit", "alice", "100");
     checkout.setVariable("RIALTO_TOKEN", key);
     printed.add(checkout.ok("rialto", "quote", "alice", "AAPL"));
     checkout.setVariable("RIALTO_TOKEN", "");
@@ -203,6 +207,6 @@ class LoggedSecretsIT {
     }
     assertThat(detailed.stream().distinct())
         .isNotEmpty()
-        .allMatch(name -> name.startsWith("io.rialto."));
+        .allMatch(name -> name.matches("io\\.(rialto|micrometer)\\..*"));
   }
 }

@@ -30,6 +30,7 @@ final class ExpectedEvents extends TurboFilter {
 
   private static final String DIVISION = "ratis.server.RaftServer$Division";
   private static final String NOT_READY = "ServerNotReadyException";
+  private static final String LOG_CLOSED = "RaftLog is expected to be opened but it is CLOSED";
 
   private static final List<Rule> RULES =
       List.of(
@@ -38,8 +39,15 @@ final class ExpectedEvents extends TurboFilter {
           // The Raft port is open for longer than Ratis runs. The leader sends the request again.
           new Rule(DIVISION, "Failed appendEntries*", NOT_READY),
           new Rule("SnapshotInstallationHandler", "installSnapshot failed", NOT_READY),
+          // Ratis closes its log under a request. If a failure is the cause, the node halts with
+          // it.
+          new Rule(DIVISION, "appendEntries*", LOG_CLOSED),
+          new Rule(DIVISION, "appendEntries*", "RejectedExecutionException"),
+          new Rule("SnapshotInstallationHandler", "installSnapshot failed", LOG_CLOSED),
           // A node is stopped while Ratis opens a long log.
           new Rule("ratis.util.LifeCycle", "Failed to start", "ILLEGAL TRANSITION"),
+          // All nodes stop at once. Whoever asked for the transfer reports that it has failed.
+          new Rule("impl.TransferLeadership", "Failed to startLeaderElection", ""),
           // A request of the former leader was in flight during an election.
           new Rule(DIVISION, "as leader for {} since peerTerm", ""));
 

@@ -36,6 +36,10 @@ class LoggingTest {
           LoggerFactory.getLogger("org.apache.ratis.server.RaftServer$Division");
       ratis.error("{}: Failed appendEntries* {}", "n1", "early", new ServerNotReadyException());
       ratis.error("{}: Failed appendEntries* {}", "n1", "broken", new IOException("disk"));
+      Exception closed =
+          new IllegalStateException(
+              "n1-SegmentedRaftLog is expected to be opened but it is CLOSED");
+      ratis.error("{}: Failed appendEntries* {}", "n1", "late", closed);
       System.err.println("printed");
       throw new IllegalStateException("bug");
     }
@@ -67,7 +71,7 @@ class LoggingTest {
             "ERROR RaftServer$Division - n1: Failed appendEntries* broken\njava.io.IOException: disk",
             "\nprinted\n",
             "ERROR Logging - uncaught in main\njava.lang.IllegalStateException: bug\n\tat ")
-        .doesNotContain("Failed to resolve", "early", " by ");
+        .doesNotContain("Failed to resolve", "early", "late", " by ");
   }
 
   @Test
