@@ -135,7 +135,7 @@ class ThreeMachinesIT {
     hosts.get(14).powerOn(NETWORK, ADDRESSES + 14);
     hosts.get(13).powerOn(NETWORK, ADDRESSES + 13);
     requireTradingWithout(11, token, "BOOT");
-    yours.ok(ROOT, cli("cluster lead n2.2"));
+    eventually(() -> yours.ok(ROOT, cli("cluster lead n2.2")));
     buy("NEWHOST");
     hosts.get(11).powerOn(NETWORK, ADDRESSES + 11);
     awaitHealth();
