@@ -46,6 +46,10 @@ final class ExpectedEvents extends TurboFilter {
           new Rule("SnapshotInstallationHandler", "installSnapshot failed", LOG_CLOSED),
           // A node is stopped while Ratis opens a long log.
           new Rule("ratis.util.LifeCycle", "Failed to start", "ILLEGAL TRANSITION"),
+          // An election's requests outlive the stop.
+          new Rule("ratis.util.LifeCycle", "Failed to start", "AlreadyClosedException"),
+          // A connection is accepted while its gRPC server closes.
+          new Rule("ChannelInitializer", "Failed to initialize a channel", "refCnt: 0, increment"),
           // All nodes stop at once. Whoever asked for the transfer reports that it has failed.
           new Rule("impl.TransferLeadership", "Failed to startLeaderElection", ""),
           // A request of the former leader was in flight during an election.
