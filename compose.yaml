@@ -6,6 +6,8 @@ x-image: &image ${RIALTO_IMAGE:-rialto}
 # Docker applies `on-failure` to no container after a reboot, and rotates no log by default.
 x-service: &service
   restart: unless-stopped
+  # docs/operating/logging.md; passed on only if set here or in .env.
+  environment: [RIALTO_LOG_LEVEL, RIALTO_LOG_FORMAT]
   logging:
     driver: local
 
@@ -14,7 +16,7 @@ x-node: &node
   image: *image
   mem_limit: 1g
   # For an archive in S3 (docs/operating/archive.md); passed on only if set here or in .env.
-  environment: [AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION]
+  environment: [AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION, RIALTO_LOG_LEVEL, RIALTO_LOG_FORMAT]
   depends_on:
     quote-proxy:
       condition: service_healthy
@@ -34,6 +36,8 @@ services:
       FINNHUB_API_KEY: ${FINNHUB_API_KEY:-}
       TWELVE_DATA_API_KEY: ${TWELVE_DATA_API_KEY:-}
       PRICES_API_KEY: ${PRICES_API_KEY:-}
+      RIALTO_LOG_LEVEL: ${RIALTO_LOG_LEVEL:-}
+      RIALTO_LOG_FORMAT: ${RIALTO_LOG_FORMAT:-}
     volumes: ["quotes:/data"]
 
   n1:
