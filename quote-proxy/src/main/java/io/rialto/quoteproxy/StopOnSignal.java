@@ -11,16 +11,18 @@ final class StopOnSignal {
   private StopOnSignal() {}
 
   static void close(AutoCloseable service) {
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  try {
-                    service.close();
-                  } catch (Exception e) {
-                    LOG.error("stopping did not go in good order", e);
-                  }
-                },
-                "stop"));
+    Runnable stop =
+        () -> {
+          try {
+            service.close();
+          } catch (Exception e) {
+            LOG.error("stopping did not go in good order", e);
+          }
+        };
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+    } catch (IllegalStateException exiting) {
+      LOG.info("stopped while starting: {}", exiting.getMessage());
+    }
   }
 }

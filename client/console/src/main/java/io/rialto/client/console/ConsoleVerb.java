@@ -216,7 +216,11 @@ public final class ConsoleVerb implements Callable<Integer> {
         requireLocks(cluster, options);
       }
       try (ConsoleServer server = new ConsoleServer(cluster, reads, options, contract())) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
+        try {
+          Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
+        } catch (IllegalStateException stoppedWhileStarting) {
+          return ExitCode.OK;
+        }
         server.certificate().ifPresent(own -> own.watch(this::complain));
         if (health != null) {
           serveHealth(server);
