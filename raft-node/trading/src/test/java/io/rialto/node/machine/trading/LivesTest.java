@@ -175,9 +175,9 @@ class LivesTest {
   void aFormatThatThisVersionLacksIsNeverGuessedAt() {
     begin(new ClusterLife(77, FIRST, false));
     Entry raising =
-        new Entry(floor.index() + 1, 1, null, 10, null, "n1", floor.now(), List.of(), List.of());
+        new Entry(floor.index() + 1, 1, null, 11, null, "n1", floor.now(), List.of(), List.of());
 
-    assertThatThrownBy(() -> floor.apply(raising)).hasMessageContaining("storage format 5 to 10");
+    assertThatThrownBy(() -> floor.apply(raising)).hasMessageContaining("storage format 5 to 11");
   }
 
   private void begin(ClusterLife life) {
