@@ -48,8 +48,13 @@ final class ServiceCallGuard {
     }
   }
 
+  /** Logging runs the exception's own code, and the log level must not decide a result. */
   private static void log(Contract.Method method, Throwable bug) {
-    LOG.warn("the state machine failed at {}", method.name(), bug);
+    try {
+      LOG.warn("the state machine failed at {}", method.name(), bug);
+    } catch (RuntimeException unprintable) {
+      LOG.warn("the state machine failed at {} with {}", method.name(), bug.getClass().getName());
+    }
   }
 
   static Answer rejected(Rejection rejection) {

@@ -66,6 +66,7 @@ public record Board(String name, int version, List<PublicKey> forecasters) imple
     return switch (isThere ? "rude" : note.getText()) {
       case "rude" -> throw new Rejection("not here");
       case "bug" -> throw new ArithmeticException();
+      case "unprintable" -> throw new Unprintable();
       case "null" -> null;
       case "other" -> note;
       case "long" -> Notes.newBuilder().addTexts("x".repeat(3_000)).build();
@@ -95,5 +96,14 @@ public record Board(String name, int version, List<PublicKey> forecasters) imple
   @Override
   public List<PublicKey> signers(Descriptor type) {
     return type.equals(Weather.getDescriptor()) ? forecasters : List.of();
+  }
+
+  private static final class Unprintable extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public String getMessage() {
+      throw new UnsupportedOperationException();
+    }
   }
 }

@@ -73,6 +73,7 @@ class PluggedMachineTest {
   @CsvSource({
     "rude, 1, not here",
     "bug, 1, ArithmeticException",
+    "unprintable, 1, Unprintable",
     "null, 1, no board.Notes",
     "other, 1, no board.Notes",
     "long, 1, over the limit",
