@@ -110,7 +110,7 @@ public final class ClockWatch {
       lastReplacementNanos = nowNanos;
       for (String other : List.copyOf(denying)) {
         denying.remove(other);
-        connections.replace(other);
+        connections.replacePeer(other);
       }
     }
   }
@@ -144,6 +144,7 @@ public final class ClockWatch {
       peers.read(other, reading.getTimeMillis(), sentNanos);
       if (refusals.remove(other) != null) {
         LOG.info("the clock of {} can be read again", other);
+        connections.replaceAll(other);
       }
       announce();
       onReading.accept(other, reading);

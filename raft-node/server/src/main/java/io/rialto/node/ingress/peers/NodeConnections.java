@@ -75,8 +75,13 @@ public final class NodeConnections implements AutoCloseable {
    * Makes further calls use new connections, and lets those in flight finish. A node judges a
    * certificate once for each connection, so only a new one ends a refusal.
    */
-  void replace(String otherId) {
+  void replaceAll(String otherId) {
     channelsTo(otherId).forEach(ManagedChannel::enterIdle);
+  }
+
+  /** The same for {@link #peer} alone, where no long stream keeps the old connection open. */
+  void replacePeer(String otherId) {
+    peer(otherId).enterIdle();
   }
 
   private synchronized List<ManagedChannel> channelsTo(String otherId) {
