@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -138,19 +139,25 @@ public final class ClusterVariables {
     if (!isRemote || !onlyReads(spec, words)) {
       throw new ParameterException(
           spec.commandLine(),
-          "%s names %s, and there is also a local cluster. Nothing was done: add --cluster %s for the local one, %s"
-              .formatted(
-                  ENDPOINTS,
-                  endpoints,
-                  local,
-                  isRemote
-                      ? "or --endpoints " + endpoints + " for the other"
-                      : "which is the only kind that this subcommand works on"));
+          String.format(
+              Locale.ROOT,
+              "%s names %s, and there is also a local cluster. Nothing was done: add --cluster %s for the local one, %s",
+              ENDPOINTS,
+              endpoints,
+              local,
+              isRemote
+                  ? "or --endpoints " + endpoints + " for the other"
+                  : "which is the only kind that this subcommand works on"));
     }
     new Console(spec.commandLine())
         .complain(
-            "%s: asking %s from %s, and not the local cluster in %s"
-                .formatted(name(spec), endpoints, ENDPOINTS, local));
+            String.format(
+                Locale.ROOT,
+                "%s: asking %s from %s, and not the local cluster in %s",
+                name(spec),
+                endpoints,
+                ENDPOINTS,
+                local));
   }
 
   private static boolean onlyReads(CommandSpec spec, List<String> words) {

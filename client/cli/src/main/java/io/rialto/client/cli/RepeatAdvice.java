@@ -39,7 +39,10 @@ final class RepeatAdvice {
         .filter(id -> kind == CommandResult.Kind.RETRY)
         .map(
             id ->
-                "if an earlier run with --request-id %s had an unknown outcome, it still has. The next run %s%s"
-                    .formatted(id, RULE, OTHERWISE));
+                "if an earlier run with --request-id "
+                    + id
+                    + " had an unknown outcome, it still has. The next run "
+                    + RULE
+                    + OTHERWISE);
   }
 }

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("suite-durability")
 @Timeout(300)
 class RollingManifestsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final List<String> ALL = List.of("n1", "n2", "n3");
 
   @TempDir(factory = InMemoryTempDir.class)

@@ -91,8 +91,19 @@ class BackupMarksTest {
   void aMarkFromARelease040IsMergedAndForgottenLikeAnyOther() throws IOException {
     Files.writeString(
         directory.resolve("returned"),
-        "host=host\nfolder=/old\nlogIndex=5\ntimeMillis=5\neveryMillis=1000\npreviousMillis=0\n"
-            + "1.host=host\n1.folder=/b\n1.logIndex=7\n1.timeMillis=7\n1.everyMillis=1000\n");
+        """
+        host=host
+        folder=/old
+        logIndex=5
+        timeMillis=5
+        everyMillis=1000
+        previousMillis=0
+        1.host=host
+        1.folder=/b
+        1.logIndex=7
+        1.timeMillis=7
+        1.everyMillis=1000
+        """);
     stayed.forget("/old", 20);
 
     assertThat(agreed()).isEqualTo(Map.of("host/b", 10L));

@@ -62,6 +62,7 @@ class PeerProbeTest {
   }
 
   @Test
+  @SuppressWarnings("try") // Closing the probe makes its next check open a new connection.
   void aNewConnectionChecksThePeerAgainstAReloadedCa() throws Exception {
     Path next = issueFromNewCa("next");
     Path folder = issueFromNewCa("old");
