@@ -79,7 +79,7 @@ record NodeCredentials(
     } catch (CertificateException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       return Optional.of(
-          "%s is no server certificate of the CA in %s (%s); intermediates belong after it in the same file"
+          "%s is no server certificate of the CA in %s (%s): append its CA there. Any intermediates belong after the certificate in its own file"
               .formatted(file(), folder.file(TlsFolder.NODES_AUTHORITY), cause.getMessage()));
     }
   }

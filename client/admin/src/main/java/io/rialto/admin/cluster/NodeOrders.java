@@ -187,10 +187,20 @@ public final class NodeOrders implements AutoCloseable {
             .map(Map.Entry::getKey)
             .toList();
     if (!old.isEmpty()) {
+      // Nodes of one build differ only by that variable.
+      boolean isOneBuild =
+          old.size() < all.size()
+              && all.values().stream()
+                      .map(node -> node.getVersion() + node.getCommit())
+                      .distinct()
+                      .count()
+                  == 1;
       throw new ClusterException(
           "the rows stay as they are: give "
               + String.join(", ", old)
-              + " the new version first (docs/operating/upgrade.md)");
+              + " the new version first"
+              + (isOneBuild ? ", with RIALTO_DEVELOPMENT_FORMAT=" + newest : "")
+              + " (docs/operating/upgrade.md)");
     }
   }
 

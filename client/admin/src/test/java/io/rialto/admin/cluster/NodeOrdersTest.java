@@ -13,6 +13,7 @@ import io.rialto.proto.cluster.StatusRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NodeOrdersTest {
@@ -35,10 +36,58 @@ class NodeOrdersTest {
     try (NodeOrders orders = new NodeOrders(cluster)) {
       assertThatThrownBy(orders::upgradeRows)
           .isInstanceOf(ClusterException.class)
-          .hasMessageContaining("give n1 the new version first");
+          .hasMessageContaining("give n1 the new version first (docs");
     } finally {
       leader.shutdownNow();
     }
+  }
+
+  @Test
+  void nodesOfOneBuildThatOfferDifferentFormatsLackTheVariable() throws Exception {
+    List<Server> servers =
+        List.of(offering("n1", Role.LEADER, 9), offering("n2", Role.FOLLOWER, 10));
+    List<ClusterFile.Node> nodes =
+        IntStream.range(0, 2)
+            .mapToObj(
+                i ->
+                    new ClusterFile.Node(
+                        "n" + (i + 1),
+                        null,
+                        "127.0.0.1:" + servers.get(i).getPort(),
+                        0,
+                        null,
+                        null))
+            .toList();
+    try (NodeOrders orders = new NodeOrders(new ClusterFile("c1", null, nodes, null, null))) {
+      assertThatThrownBy(orders::upgradeRows)
+          .hasMessageContaining("give n1 the new version first, with RIALTO_DEVELOPMENT_FORMAT=10");
+    } finally {
+      servers.forEach(Server::shutdownNow);
+    }
+  }
+
+  private static Server offering(String id, Role role, int format) throws IOException {
+    NodeStatus status =
+        NodeStatus.newBuilder()
+            .setClusterId("c1")
+            .setNodeId(id)
+            .setRole(role)
+            .setLeaderId("n1")
+            .setReady(true)
+            .setCommit("abc")
+            .setNewestRowForm(format)
+            .build();
+    return NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        .addService(
+            new ClusterGrpc.ClusterImplBase() {
+              @Override
+              public void status(StatusRequest request, StreamObserver<NodeStatus> replies) {
+                replies.onNext(status);
+                replies.onCompleted();
+              }
+            })
+        .build()
+        .start();
   }
 
   /** Reports no form of rows, and knows no order to change it. */

@@ -169,6 +169,10 @@ public final class LogInFile {
   }
 
   private static void write(Path file, ObjectNode kept) throws IOException {
-    DurableFiles.writePrivate(file, JSON.writeValueAsString(kept) + "\n");
+    try {
+      DurableFiles.writePrivate(file, JSON.writeValueAsString(kept) + "\n");
+    } catch (IOException fault) {
+      throw new IOException("cannot store the login in " + file + ": " + Reason.of(fault), fault);
+    }
   }
 }

@@ -88,6 +88,15 @@ class LogInFileTest {
     assertThat(at("a:1", "b:1").token("root")).isEqualTo("secret");
   }
 
+  @Test
+  void aLoginThatCannotBeStoredNamesItsFile() throws IOException {
+    Files.createSymbolicLink(home.resolve(".rialto"), home.resolve("unmounted"));
+
+    assertThatIOException()
+        .isThrownBy(() -> at("a:1").put("root", "secret"))
+        .withMessageContaining("cannot store the login in " + folder().resolve("a_1.json"));
+  }
+
   private static LogInFile at(String... endpoints) {
     return LogInFile.of(List.of(endpoints));
   }

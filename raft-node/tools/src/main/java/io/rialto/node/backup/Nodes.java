@@ -27,8 +27,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,11 +176,11 @@ final class Nodes implements Sources, AutoCloseable {
         .status(StatusRequest.getDefaultInstance());
   }
 
-  /** Tells all members; returns the ids of those that did not hear it. */
-  List<String> tell(BackupTakenRequest taken) throws IOException {
-    Set<String> deaf = new TreeSet<>();
+  /** Tells all members; returns the reason for each that did not hear it, by its id. */
+  Map<String, String> tell(BackupTakenRequest taken) throws IOException {
+    Map<String, String> deaf = new TreeMap<>();
     for (Node node : members()) {
-      node.status().getMembersList().forEach(member -> deaf.add(member.getNodeId()));
+      node.status().getMembersList().forEach(member -> deaf.put(member.getNodeId(), "no answer"));
     }
     for (Node node : members()) {
       try {
@@ -190,12 +189,13 @@ final class Nodes implements Sources, AutoCloseable {
             .backupTaken(taken);
         deaf.remove(node.status().getNodeId());
       } catch (StatusRuntimeException e) {
+        deaf.replace(node.status().getNodeId(), reason(e));
         LOG.debug("{} was not told", node.endpoint(), e);
       }
     }
     others()
         .forEach(other -> other.nodes().values().forEach(node -> deaf.remove(node.getNodeId())));
-    return List.copyOf(deaf);
+    return deaf;
   }
 
   /** Why a node did not do what it was asked for, in words. */

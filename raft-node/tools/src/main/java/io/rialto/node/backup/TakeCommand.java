@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -139,10 +140,12 @@ final class TakeCommand implements Callable<Integer> {
     try (Nodes nodes = nodes()) {
       nodes.logIn();
       BackupTakenRequest request = place.mark().setForget(true).build();
-      List<String> deaf = nodes.tell(request);
+      Map<String, String> deaf = nodes.tell(request);
       if (!deaf.isEmpty()) {
         remark(
-            String.join(", ", deaf)
+            deaf.entrySet().stream()
+                    .map(node -> node.getKey() + " (" + node.getValue() + ")")
+                    .collect(Collectors.joining(", "))
                 + " did not take it: repeat this as an administrator when all nodes are up");
       } else if (!options.json) {
         spec.commandLine()
@@ -218,7 +221,7 @@ final class TakeCommand implements Callable<Integer> {
       announceFailure(nodes, mark.build());
       return Outcome.FAILED;
     }
-    List<String> deaf =
+    Map<String, String> deaf =
         nodes.tell(
             mark.setLastLogIndex(taken.record().getContents().getLastLogIndex())
                 .setTimeMillis(taken.record().getTakenMillis())
@@ -227,7 +230,7 @@ final class TakeCommand implements Callable<Integer> {
     if (!deaf.isEmpty()) {
       remark(
           "the backup is complete, but "
-              + String.join(", ", deaf)
+              + String.join(", ", deaf.keySet())
               + " could not be told of it, and may keep more log until the next one");
     }
     nodes.others().forEach(other -> remark("skipped the nodes of another cluster (" + other + ")"));

@@ -124,6 +124,9 @@ class BackupServiceTest {
     assertThat(output.toString()).contains("holds backups of another cluster");
     assertThat(node.backups().alarm()).contains("none has succeeded yet", released.toString());
 
+    assertThat(run(Map.of(), released, "--forget")).isEqualTo(1);
+    assertThat(output.toString()).contains("n1.2 (NOT_LOGGED_IN", "did not take it");
+
     assertThat(asRoot(released, "--forget")).as("%s", output).isZero();
 
     assertThat(node.backups().alarm()).isNull();
