@@ -224,7 +224,7 @@ class HelmChartIT {
               box.ok(
                   "10001",
                   "RIALTO_JVM_OPTIONS=-XX:+PrintCommandLineFlags /opt/rialto/bin/rialto console --help"))
-          .contains("-XX:MaxHeapSize=" + (192 << 20));
+          .contains("-XX:MaxHeapSize=" + (192 << 20), "-XX:CICompilerCount=2");
       assertThat(box.ok("10001", "ls /opt/rialto/programs/lib"))
           .contains("sts-", "ssooidc-")
           .doesNotContain("testcontainers", "docker-java");
