@@ -99,7 +99,8 @@ class HelmChartIT {
 
     assertThat(kubernetes.ok(render + ",logging.format=json").lines())
         .filteredOn(line -> line.contains("RIALTO_LOG_LEVEL") && line.contains("RIALTO_LOG_FORMAT"))
-        .hasSize(5);
+        .as("four servers, and the chart's two workloads that take backups")
+        .hasSize(6);
     assertThat(kubernetes.run(render + ",logging.format=xml").exitCode()).isNotZero();
   }
 
