@@ -18,8 +18,8 @@ public final class Limits {
   /** How long a call waits whose caller named no deadline, or a later one. */
   public static final long CALL_MILLIS_MAX = 30_000;
 
-  /** A request for a quote is some 100 bytes; nothing bigger is read. */
-  public static final int GRPC_REQUEST_BYTES_MAX = 4_096;
+  /** The largest request, for {@link #PATHS_MAX} paths, has some 10,000 bytes. */
+  public static final int GRPC_REQUEST_BYTES_MAX = 16_384;
 
   /** Callers may send keep-alive pings this often; nodes send them every ten seconds. */
   public static final int KEEP_ALIVE_SECONDS_MIN = 5;
@@ -205,6 +205,24 @@ public final class Limits {
 
   /** By how much all replies of the simulated source can be made later. */
   public static final long SIMULATOR_DELAY_MILLIS_MAX = 600_000;
+
+  /** Symbols in one call for past prices. */
+  public static final int PATHS_MAX = 200;
+
+  /** Points of one symbol's path. */
+  public static final int PATH_POINTS_MAX = 1_000;
+
+  /** Points of all paths in one call. */
+  public static final int PATH_POINTS_PER_CALL_MAX = 2_000;
+
+  /** Calls for paths that the proxy, and the simulator, work on at once. */
+  public static final int PATH_CALLS_MAX = 4;
+
+  /** Further ones that wait for their turn. */
+  public static final int PATH_CALLS_WAITING_MAX = 64;
+
+  /** The invented path before the market's start: a month's chart, and two days to spare. */
+  public static final int DAYS_BEFORE_START = 32;
 
   private Limits() {}
 }

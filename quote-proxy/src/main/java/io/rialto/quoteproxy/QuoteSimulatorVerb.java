@@ -4,6 +4,7 @@ import io.rialto.quoteproxy.simulator.ContestPrices;
 import io.rialto.quoteproxy.simulator.Fault;
 import io.rialto.quoteproxy.simulator.QuoteSimulator;
 import io.rialto.quoteproxy.simulator.SimulatorOptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -45,6 +46,13 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
           "Serve unpredictable prices without drift, from the secret seed in FILE: the start in"
               + " Unix milliseconds, a space and 64 random hexadecimal digits.")
   private Path contestSeed;
+
+  @Option(
+      names = "--no-contest",
+      description =
+          "With --contest-seed: mark the quotes as those of a cluster that is no contest, so that"
+              + " cluster up does not take a restored backup for one.")
+  private boolean isNoContest;
 
   @Option(
       names = "--delay-scale",
@@ -116,7 +124,7 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
         QuoteSimulator.start(
             new SimulatorOptions(
                 listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable),
-            contestSeed == null ? Optional.empty() : Optional.of(ContestPrices.read(contestSeed)));
+            market());
     StopOnSignal.close(simulator);
     if (http != null) {
       System.out.println("rialto-quote-simulator answers HTTP on " + simulator.serveHttp(http));
@@ -127,5 +135,16 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
     System.out.println("rialto-quote-simulator serving on " + simulator.endpoint());
     simulator.awaitTermination();
     return 0;
+  }
+
+  private Optional<ContestPrices> market() throws IOException {
+    if (contestSeed == null) {
+      if (isNoContest) {
+        throw new IllegalArgumentException("--no-contest needs --contest-seed");
+      }
+      return Optional.empty();
+    }
+    ContestPrices prices = ContestPrices.read(contestSeed);
+    return Optional.of(isNoContest ? prices.withoutContest() : prices);
   }
 }

@@ -21,6 +21,12 @@ public final class QuoteText {
   /** Begins the cryptokey of a quote from a contest's simulator. */
   public static final String CONTEST_PREFIX = "contest:";
 
+  /**
+   * The same simulator's, in a cluster that is no contest. It extends {@link #CONTEST_PREFIX}, by
+   * which the state machine calls a price simulated.
+   */
+  public static final String MARKET_PREFIX = CONTEST_PREFIX + "market:";
+
   private static final String VERSION = "rialto-quote-v1";
   private static final char SEPARATOR = ',';
 

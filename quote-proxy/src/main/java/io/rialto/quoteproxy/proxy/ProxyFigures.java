@@ -18,6 +18,7 @@ record ProxyFigures(
     Policy policy,
     Supplier<KeyRing> keys,
     SourceFront source,
+    Display display,
     CallCounts calls,
     Clock clock) {
 
@@ -26,6 +27,7 @@ record ProxyFigures(
         QuoteProxyStatus.newBuilder()
             .setProxyName(proxyName)
             .setSourceName(sourceName)
+            .setPriceModel(display.priceModel())
             .setPolicy(of(policy))
             .setCacheHits(calls.cacheHits())
             .setJoined(calls.joined())

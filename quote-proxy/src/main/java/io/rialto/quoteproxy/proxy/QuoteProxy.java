@@ -51,6 +51,7 @@ public final class QuoteProxy implements AutoCloseable {
   private final ScheduledThreadPoolExecutor upkeep;
   private final ExecutorService callThreads;
   private final SourceFront source;
+  private final Display display;
   private final CallCounts calls = new CallCounts();
   private final HealthStatusManager health = new HealthStatusManager();
   private final ConnectionLimit connections =
@@ -82,6 +83,7 @@ public final class QuoteProxy implements AutoCloseable {
       proxy.close();
       throw new IOException("cannot listen on " + options.listen() + ": " + e.getMessage(), e);
     }
+    proxy.display.start();
     proxy.health.setStatus(QuotesGrpc.SERVICE_NAME, ServingStatus.SERVING);
     LOG.info(
         "{} asks {}, is {} and signs with key {}",
@@ -106,6 +108,10 @@ public final class QuoteProxy implements AutoCloseable {
     Optional<HedgeOptions> hedging =
         options.policy() == Policy.HEDGED ? Optional.of(options.hedges()) : Optional.empty();
     this.source = new SourceFront(upstream(clock), options.source(), hedging, timer, ticker::read);
+    this.display =
+        options.prices().isSimulator()
+            ? new SimulatorPaths(options.source().endpoint(), daemons("quote-path"))
+            : Display.NOTHING;
     Supplier<QuoteCache> caches =
         () -> new QuoteCache(clock, ticker, keyId -> keys.ring().publishes(keyId));
     QuoteCache cache = caches.get();
@@ -130,6 +136,7 @@ public final class QuoteProxy implements AutoCloseable {
             options.policy(),
             keys::ring,
             source,
+            display,
             calls,
             clock);
     ServerCredentials credentials =
@@ -225,6 +232,7 @@ public final class QuoteProxy implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     upkeep.shutdownNow();
+    display.close();
     source.close();
     timer.shutdownNow();
     callThreads.shutdown();

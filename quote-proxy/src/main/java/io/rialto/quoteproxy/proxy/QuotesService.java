@@ -5,6 +5,9 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.proto.quotes.PastPricesReply;
+import io.rialto.proto.quotes.PastPricesRequest;
+import io.rialto.proto.quotes.PathRequest;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.QuoteProxyStatusRequest;
 import io.rialto.proto.quotes.QuoteRequest;
@@ -12,7 +15,9 @@ import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.PathQuery;
 import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -93,6 +98,39 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
               .asRuntimeException(
                   QuoteFailures.trailers(lookups.of(query).describe(query, failure))));
     }
+  }
+
+  @Override
+  public void getPastPrices(PastPricesRequest request, StreamObserver<PastPricesReply> observer) {
+    List<PathQuery> queries;
+    try {
+      queries = request.getPathsList().stream().map(QuotesService::query).toList();
+      PathQuery.requireFewEnough(queries);
+    } catch (IllegalArgumentException e) {
+      observer.onError(
+          Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
+      return;
+    }
+    // With a handler, a reply to a caller that has left is dropped instead of thrown.
+    ((ServerCallStreamObserver<PastPricesReply>) observer).setOnCancelHandler(() -> {});
+    var unused =
+        figures
+            .display()
+            .pastPrices(queries, waitMillis())
+            .whenComplete(
+                (reply, failure) -> {
+                  if (failure == null) {
+                    observer.onNext(reply);
+                    observer.onCompleted();
+                  } else {
+                    observer.onError(Status.fromThrowable(failure).asRuntimeException());
+                  }
+                });
+  }
+
+  private static PathQuery query(PathRequest path) {
+    return new PathQuery(
+        path.getSymbol(), path.getFromMillis(), path.getUntilMillis(), path.getPointsMax());
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.rialto.quoteproxy.simulator;
 
 import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.PathProtocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +23,7 @@ final class Conversation {
 
   private final AsynchronousSocketChannel channel;
   private final Desk desk;
+  private final PathDesk paths;
   private final ScheduledExecutorService timer;
   private final Runnable whenOver;
   private final ByteBuffer request = ByteBuffer.allocate(Limits.SIMULATOR_REQUEST_BYTES_MAX);
@@ -29,10 +32,12 @@ final class Conversation {
   Conversation(
       AsynchronousSocketChannel channel,
       Desk desk,
+      PathDesk paths,
       ScheduledExecutorService timer,
       Runnable whenOver) {
     this.channel = channel;
     this.desk = desk;
+    this.paths = paths;
     this.timer = timer;
     this.whenOver = whenOver;
   }
@@ -57,7 +62,7 @@ final class Conversation {
       lineEnd++;
     }
     if (lineEnd < bytes.length) {
-      answer(desk.reply(Arrays.copyOf(bytes, lineEnd)));
+      take(Arrays.copyOf(bytes, lineEnd));
     } else if (count < 0 && bytes.length == 0) {
       end();
     } else if (count < 0) {
@@ -67,6 +72,18 @@ final class Conversation {
     } else {
       read();
     }
+  }
+
+  private void take(byte[] line) {
+    if (!new String(line, StandardCharsets.US_ASCII).strip().equals(PathProtocol.PATHS)) {
+      answer(desk.reply(line));
+      return;
+    }
+    // Once it is taken over, the connection no longer counts among those for quotes.
+    paths
+        .take(channel)
+        .ifPresentOrElse(
+            refusal -> write(StandardCharsets.US_ASCII.encode(refusal + "\n")), whenOver);
   }
 
   private void answer(Desk.Reply reply) {

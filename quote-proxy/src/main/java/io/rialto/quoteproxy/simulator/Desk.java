@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.simulator;
 
+import io.rialto.quoteproxy.PathProtocol;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Optional;
@@ -45,6 +46,10 @@ final class Desk {
   Reply reply(byte[] line) {
     try {
       String text = new String(line, StandardCharsets.US_ASCII).strip();
+      if (text.equals(PathProtocol.MODEL)) {
+        String model = contest.isPresent() ? PathProtocol.MARKET : PathProtocol.LEGACY;
+        return new Spoken((model + "\n").getBytes(StandardCharsets.US_ASCII));
+      }
       if (controllable && text.equals(FIGURES)) {
         return new Spoken(ReplyText.figures(hits(), faulty(), lies()));
       }
@@ -135,7 +140,7 @@ final class Desk {
           .orElseGet(
               () ->
                   contest.isPresent()
-                      ? ReplyText.contestQuote(cents, request, now)
+                      ? ReplyText.contestQuote(cents, request, now, contest.get().cryptokeyPrefix())
                       : ReplyText.quote(cents, request, now));
     }
 

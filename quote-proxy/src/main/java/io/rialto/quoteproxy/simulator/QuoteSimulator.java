@@ -33,6 +33,7 @@ public final class QuoteSimulator implements AutoCloseable {
   private final AsynchronousChannelGroup channels;
   private final AsynchronousServerSocketChannel server;
   private final Desk desk;
+  private final PathDesk paths;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile HttpDesk http;
   private int connections;
@@ -70,6 +71,7 @@ public final class QuoteSimulator implements AutoCloseable {
     this.server = AsynchronousServerSocketChannel.open(channels);
     server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
     this.desk = new Desk(options, contest);
+    this.paths = new PathDesk(contest, work -> daemon(work, "quote-simulator-path"));
   }
 
   private static Thread daemon(Runnable work, String name) {
@@ -85,7 +87,7 @@ public final class QuoteSimulator implements AutoCloseable {
           @Override
           public void completed(AsynchronousSocketChannel channel, Object nothing) {
             boolean hasRoomForMore = arrive();
-            new Conversation(channel, desk, timer, QuoteSimulator.this::leave).start();
+            new Conversation(channel, desk, paths, timer, QuoteSimulator.this::leave).start();
             if (hasRoomForMore) {
               acceptNext();
             }
@@ -176,6 +178,7 @@ public final class QuoteSimulator implements AutoCloseable {
     if (http != null) {
       http.close();
     }
+    paths.close();
     channels.shutdownNow();
     timer.shutdownNow();
     try {

@@ -1,6 +1,5 @@
 package io.rialto.quoteproxy.simulator;
 
-import io.rialto.proto.shape.QuoteText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -26,8 +25,8 @@ final class ReplyText {
   }
 
   /** Its cryptokey lets a restored cluster tell that it has had a contest's prices. */
-  static byte[] contestQuote(long priceCents, Request request, long timeMillis) {
-    return line(price(priceCents), request, timeMillis, QuoteText.CONTEST_PREFIX);
+  static byte[] contestQuote(long priceCents, Request request, long timeMillis, String keyPrefix) {
+    return line(price(priceCents), request, timeMillis, keyPrefix);
   }
 
   private static byte[] line(String price, Request request, long timeMillis, String keyPrefix) {

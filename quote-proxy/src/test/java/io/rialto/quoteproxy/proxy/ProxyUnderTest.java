@@ -50,7 +50,7 @@ final class ProxyUnderTest implements AutoCloseable {
     this(directory, source, Prices.LEGACY, policy, hitMillis, new ManualTime());
   }
 
-  private ProxyUnderTest(
+  ProxyUnderTest(
       Path directory,
       Endpoint source,
       Prices prices,
