@@ -10,12 +10,14 @@ import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.CompanyList;
 import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetOrderRequest;
 import io.rialto.proto.calls.GetPortfolioRequest;
+import io.rialto.proto.calls.GetPriceSeriesRequest;
 import io.rialto.proto.calls.GetQuoteRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.GetRulesRequest;
@@ -24,6 +26,7 @@ import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.ListActionsRequest;
+import io.rialto.proto.calls.ListCompaniesRequest;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.calls.ListHaltsRequest;
 import io.rialto.proto.calls.ListOrdersRequest;
@@ -34,11 +37,13 @@ import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.PriceSeries;
 import io.rialto.proto.calls.QuoteReply;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SearchCompaniesRequest;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
@@ -194,6 +199,31 @@ public final class TradingClient {
         GetQuoteRequest.newBuilder().setSymbol(symbol).build(),
         QuoteReply.parser(),
         quote -> quote);
+  }
+
+  /**
+   * Finds companies by name or ticker, the best match first and without prices. A node of 0.4.0
+   * rejects this call, {@link #companies} and {@link #priceSeries} as {@code INVALID_ARGUMENT}.
+   */
+  public CompletableFuture<CallResult<CompanyList>> searchCompanies(
+      SearchCompaniesRequest request) {
+    return query(request, CompanyList.parser(), list -> list);
+  }
+
+  /**
+   * The names and prices of some symbols, or without symbols, of all shipped companies by sector.
+   * It fetches no quote, so check {@code hasPriceCents()}.
+   */
+  public CompletableFuture<CallResult<CompanyList>> companies(ListCompaniesRequest request) {
+    return query(request, CompanyList.parser(), list -> list);
+  }
+
+  /**
+   * A symbol's prices over a day, a week or a month, in at most 1,000 points. It fetches no quote
+   * and logs nothing. {@link Prices#points} makes one list of them.
+   */
+  public CompletableFuture<CallResult<PriceSeries>> priceSeries(GetPriceSeriesRequest request) {
+    return query(request, PriceSeries.parser(), series -> series);
   }
 
   /** The cluster's settings. */
