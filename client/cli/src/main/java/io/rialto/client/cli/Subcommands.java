@@ -37,6 +37,8 @@ public final class Subcommands {
               trading("transfers", "make-transfer", "list-transfers"),
               trading("events", "list-events"),
               trading("price", "get-quote"),
+              trading("prices"),
+              trading("companies"),
               trading("portfolio", "get-portfolio"),
               trading("summary"),
               reserved("watch"),
@@ -88,7 +90,15 @@ public final class Subcommands {
           section("This installation", reserved("train"), reserved("completion")));
 
   private static final Set<String> CALLS_WITHOUT_SUBCOMMAND =
-      Set.of("get-closing", "set-closing-price", "correct-ranking", "list-values", "list-holdings");
+      Set.of(
+          "get-closing",
+          "set-closing-price",
+          "correct-ranking",
+          "list-values",
+          "list-holdings",
+          "search-companies",
+          "list-companies",
+          "get-price-series");
 
   private Subcommands() {}
 

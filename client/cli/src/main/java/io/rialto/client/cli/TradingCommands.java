@@ -34,6 +34,8 @@ public final class TradingCommands {
             new TransfersVerb(),
             new EventsVerb(),
             new PriceVerb(),
+            new PricesVerb(),
+            new CompaniesVerb(),
             new RulesVerb(),
             new PortfolioVerb(),
             new RankingVerb(),
