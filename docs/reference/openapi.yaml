@@ -230,6 +230,47 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/QuoteReply"}}}
         "503": {$ref: "#/components/responses/ResourceRetry"}
         default: {$ref: "#/components/responses/ResourceOther"}
+  /companies:
+    get:
+      operationId: listCompanies
+      summary: Finds companies by name or ticker, or lists them with the prices that are known without a fetch.
+      description: Without `search` and `symbols`, it lists the shipped companies by sector and name.
+      parameters:
+        - name: search
+          in: query
+          description: A name or a ticker, or its beginning. The best match comes first, and no company has a price.
+          schema: {type: string, minLength: 1, maxLength: 64}
+        - {name: limit, in: query, description: Only with `search`., schema: {type: integer, minimum: 1, maximum: 50}}
+        - name: symbols
+          in: query
+          description: Not with `search`. The answer has these symbols, in this order.
+          explode: false
+          schema: {type: array, minItems: 1, maxItems: 200, items: {type: string}}
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CompanyList"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /prices/{symbol}:
+    get:
+      operationId: readPrices
+      summary: Reads a symbol's prices over a day, a week or a month. It fetches no quote.
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string}}
+        - {name: range, in: query, description: "1, 7 or 30 days. By default a day.", schema: {type: string, enum: [day, week, month]}}
+        - name: until
+          in: query
+          description: The range's end, in milliseconds or RFC 3339. By default, and for any time in the future, it is now.
+          schema: {type: string}
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PriceSeriesReply"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
   /rules:
     get:
       operationId: readRules
@@ -1041,6 +1082,73 @@ components:
           required: [quote]
           properties:
             quote: {$ref: "#/components/schemas/Quote"}
+    PriceOrigin:
+      type: object
+      required: [priceSource, priceModel, pricesSimulated]
+      properties:
+        priceSource: {type: string, nullable: true, description: "A provider, simulated or quote-server. Null in a search, and if it is unknown."}
+        priceModel: {type: string, nullable: true, description: "Of a simulator: market or legacy."}
+        pricesSimulated: {type: boolean, nullable: true, description: "Whether the prices are made up, the logged ones included. Null if that is unknown."}
+    Company:
+      type: object
+      required: [symbol, name, sector, price, priceTime, fromPath, previousClose]
+      properties:
+        symbol: {type: string}
+        name: {type: string, nullable: true, description: "Plain text, which can come from a provider: escape it in HTML. Null if no list knows the symbol."}
+        sector: {type: string, nullable: true, description: Null unless the shipped list has the company.}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        priceTime: {$ref: "#/components/schemas/CountOrNull"}
+        fromPath: {type: boolean, description: "The price is a point of the simulator's path, and not a quote that the log holds."}
+        previousClose: {$ref: "#/components/schemas/MoneyOrNull"}
+    CompanyList:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - $ref: "#/components/schemas/PriceOrigin"
+        - type: object
+          required: [companies, listProvider, listFetchedAt]
+          properties:
+            companies: {type: array, items: {$ref: "#/components/schemas/Company"}}
+            listProvider: {type: string, nullable: true, description: The provider whose list of companies is used beside the shipped one.}
+            listFetchedAt: {$ref: "#/components/schemas/CountOrNull"}
+    PricePoint:
+      type: object
+      required: [time, price]
+      properties:
+        time: {$ref: "#/components/schemas/Count"}
+        price: {$ref: "#/components/schemas/Money"}
+    PriceSeries:
+      description: The three lists have at most 1,000 points together, each oldest first. No point is after `until`, which is never in the future.
+      allOf:
+        - $ref: "#/components/schemas/PriceOrigin"
+        - type: object
+          required: [symbol, name, range, from, until, previousClose, incomplete, logged, simulated, beforeStart]
+          properties:
+            symbol: {type: string}
+            name: {$ref: "#/components/schemas/TextOrNull"}
+            range: {type: string, example: day}
+            from: {$ref: "#/components/schemas/Count"}
+            until: {$ref: "#/components/schemas/Count"}
+            previousClose: {$ref: "#/components/schemas/MoneyOrNull"}
+            incomplete: {type: boolean, description: "The quote proxy or the simulator did not answer, so there is only what the log holds."}
+            logged:
+              description: Quotes and closing prices that the log holds.
+              type: array
+              items: {$ref: "#/components/schemas/PricePoint"}
+            simulated:
+              description: The market simulator's path since its start.
+              type: array
+              items: {$ref: "#/components/schemas/PricePoint"}
+            beforeStart:
+              description: An invented path before the simulator's start. Nobody could trade at these prices.
+              type: array
+              items: {$ref: "#/components/schemas/PricePoint"}
+    PriceSeriesReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [prices]
+          properties:
+            prices: {$ref: "#/components/schemas/PriceSeries"}
     Rules:
       type: object
       required:

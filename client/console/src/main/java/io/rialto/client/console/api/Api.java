@@ -139,6 +139,7 @@ public final class Api implements AutoCloseable {
             V1 + "history",
             route(HttpMethod.GET, history::page)));
     routes.putAll(group());
+    routes.putAll(market());
     routes.putAll(exports(V1, request -> ApiRequest.token(request)));
     return routes;
   }
@@ -155,6 +156,13 @@ public final class Api implements AutoCloseable {
             route(Map.of(HttpMethod.GET, reads::listTransfers, HttpMethod.POST, all::makeTransfer)),
         V1 + "events", streamOr(route(HttpMethod.GET, reads::listEvents), isDraining),
         V1 + "quotes/*", route(HttpMethod.GET, reads::readQuote));
+  }
+
+  private Map<String, Request.Handler> market() {
+    MarketOperations reads = new MarketOperations(reading);
+    return Map.of(
+        V1 + "companies", route(HttpMethod.GET, reads::listCompanies),
+        V1 + "prices/*", route(HttpMethod.GET, reads::readPrices));
   }
 
   private Map<String, Request.Handler> group() {

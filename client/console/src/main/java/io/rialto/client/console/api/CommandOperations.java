@@ -212,20 +212,23 @@ record CommandOperations(
         .anyMatch(method -> method.isQuery() && method.name().equals(name));
   }
 
-  /** A typed call of the page, which has the method, user and request id beside the request. */
+  /**
+   * A typed call of the page. Beside the request it has the method, and a command's user and
+   * request id, or a query's optional consistency.
+   */
   CompletableFuture<JsonAnswer> callOfPage(PageCalls.Question question) {
     Contract.Method method = method(question.text("method"));
     Message message =
         parse(method, question.body().path("request").toString().getBytes(StandardCharsets.UTF_8));
     Duration deadline = Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX);
     if (method.isQuery()) {
+      Consistency consistency =
+          ApiRequest.consistency(
+              Map.of("consistency", question.body().path("consistency").asText("strict")));
       return read(
           method,
           message,
-          () ->
-              reading
-                  .relay(deadline, () -> false)
-                  .query(question.token(), message, Consistency.STRICT),
+          () -> reading.relay(deadline, () -> false).query(question.token(), message, consistency),
           () -> false,
           reply -> answer(method, reply));
     }

@@ -54,7 +54,8 @@ public enum Route {
   API_LARGE_WAIT(Route.METHODS, Caller.NODE_DECIDES, API_METHOD_BYTES_MAX, 32, 8, 16),
   API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 32, 12, 16),
   API_RESOURCES(
-      "/api/v1/orders /api/v1/orders/* /api/v1/transfers /api/v1/quotes/* /api/v1/rules",
+      "/api/v1/orders /api/v1/orders/* /api/v1/transfers /api/v1/quotes/* /api/v1/rules"
+          + " /api/v1/companies /api/v1/prices/*",
       Caller.NODE_DECIDES,
       CALL_BYTES_MAX,
       1_024,
