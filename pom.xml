@@ -471,7 +471,7 @@
         <artifactId>swagger-request-validator-core</artifactId>
         <version>2.46.0</version>
       </dependency>
-      <!-- Caffeine: the quote proxy's cache, with single flight for a symbol. -->
+      <!-- Caffeine: the quote proxy's cache of quotes and a node's of past prices, each with single flight. -->
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>

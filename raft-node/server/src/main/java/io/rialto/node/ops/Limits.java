@@ -388,6 +388,15 @@ public final class Limits {
   /** Held symbols that are kept fresh at one time: for portfolios, and as many for the ranking. */
   public static final int VALUED_SYMBOLS_MAX = 1_024;
 
+  /** Companies of a provider's list that a node keeps; it leaves out the rest. */
+  public static final int LISTED_COMPANIES_MAX = 60_000;
+
+  /** Calls for past prices that a node has in flight; a further query gets only logged prices. */
+  public static final int PAST_PRICE_CALLS_MAX = 32;
+
+  /** How long a query waits for past prices; well within the time that the SDKs give an attempt. */
+  public static final int PAST_PRICE_MILLIS_MAX = 2_000;
+
   // Reads.
 
   /** Threads that read single accounts. */

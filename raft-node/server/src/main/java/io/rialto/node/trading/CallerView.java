@@ -3,8 +3,10 @@ package io.rialto.node.trading;
 import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.trading.Companies;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.Ranking;
+import io.rialto.node.machine.trading.SourcePrices;
 import io.rialto.proto.calls.Closing;
 import java.util.Collection;
 import java.util.Optional;
@@ -12,7 +14,11 @@ import java.util.concurrent.Semaphore;
 
 /** Gives a typed query the state and the audit log, within its caller's rights and tier. */
 record CallerView(
-    AskedQuery query, Semaphore archiveReaders, Rankings rankings, WantedPrices wanted)
+    AskedQuery query,
+    Semaphore archiveReaders,
+    Rankings rankings,
+    WantedPrices wanted,
+    MarketQueries market)
     implements QueryContext {
   @Override
   public StateReader state() {
@@ -32,6 +38,16 @@ record CallerView(
   @Override
   public void wantPrices(String user, Collection<String> symbols) {
     wanted.want(user, symbols);
+  }
+
+  @Override
+  public Companies companies() {
+    return market.companies();
+  }
+
+  @Override
+  public SourcePrices sourcePrices() {
+    return market.prices(query.prefetched());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.HeapShare;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.reads.Reads;
@@ -30,6 +31,7 @@ import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
+import io.rialto.node.trading.market.MarketFeed;
 import io.rialto.node.trading.quotes.QuoteDesk;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PriceHealth;
@@ -70,6 +72,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   private final ReplicatedMachine machine;
   private final QuoteDesk desk;
+  private final MarketFeed market;
   private final QuoteInput input;
   private final SymbolGate symbols;
   private final TypedCalls calls;
@@ -84,7 +87,8 @@ public final class TradingAdapter implements MachineAdapter {
         new QuoteDesk(
             node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
     input = new QuoteInput(machine, desk);
-    calls = new TypedCalls(machine, input.wanted());
+    market = new MarketFeed(node.transport(), options.quoteProxies());
+    calls = new TypedCalls(machine, input.wanted(), market);
     symbols = new SymbolGate(machine, options.symbolsAtBootstrap());
   }
 
@@ -111,6 +115,7 @@ public final class TradingAdapter implements MachineAdapter {
   @Override
   public void start(Sequencer sequencer, ScheduledExecutorService timer) {
     calls.polls().start(timer);
+    market.start();
     timer.scheduleWithFixedDelay(
         () -> watchPrices(sequencer), 0, PROXY_STATUS_MILLIS, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(
@@ -168,6 +173,7 @@ public final class TradingAdapter implements MachineAdapter {
   @Override
   public void close() {
     calls.polls().close();
+    market.close();
     desk.close();
   }
 
@@ -187,7 +193,10 @@ public final class TradingAdapter implements MachineAdapter {
   public void describe(Standing standing, NodeStatus.Builder status) {
     TradingStatus own = TradingStatus.of(standing);
     status.setSymbols(own.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE);
-    status.setHasContestPrices(own.newestCryptokey().startsWith(QuoteText.CONTEST_PREFIX));
+    boolean isMarket = own.newestCryptokey().startsWith(QuoteText.MARKET_PREFIX);
+    status.setHasMarketPrices(isMarket);
+    status.setHasContestPrices(
+        !isMarket && own.newestCryptokey().startsWith(QuoteText.CONTEST_PREFIX));
     if (own.newestCryptokey().startsWith(QuoteText.API_PREFIX)) {
       status.setPriceSource(own.newestCryptokey().substring(QuoteText.API_PREFIX.length()));
     }
@@ -260,7 +269,7 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public CompletableFuture<Void> whenDue(MachineCall query, Identity asker) {
+  public CompletableFuture<Prefetched> whenDue(MachineCall query, Identity asker) {
     return calls.whenDue(query, asker);
   }
 

@@ -2,6 +2,7 @@ package io.rialto.node.trading;
 
 import com.google.protobuf.Message;
 import io.rialto.node.ingress.adapter.AskedQuery;
+import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
@@ -17,6 +18,9 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.node.trading.market.MarketFeed;
+import io.rialto.proto.calls.GetPriceSeriesRequest;
+import io.rialto.proto.calls.ListCompaniesRequest;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
@@ -24,6 +28,7 @@ import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -34,33 +39,45 @@ record TypedCalls(
     EventPolls polls,
     Semaphore archiveReaders,
     Rankings rankings,
-    WantedPrices wanted) {
+    WantedPrices wanted,
+    MarketQueries market) {
   /**
    * Pages of events that are read from the archive at a time; fewer than there are query threads.
    */
   private static final int EVENT_ARCHIVE_READERS_MAX = 1;
 
-  TypedCalls(ReplicatedMachine machine, WantedPrices wanted) {
+  /** The queries that wait for an event or for the quote proxy before they run. */
+  private static final Set<String> WAITING_TYPES =
+      Set.of(
+          ListEventsRequest.getDescriptor().getFullName(),
+          ListCompaniesRequest.getDescriptor().getFullName(),
+          GetPriceSeriesRequest.getDescriptor().getFullName());
+
+  TypedCalls(ReplicatedMachine machine, WantedPrices wanted, MarketFeed feed) {
     this(
         machine,
         rulesOf(machine),
         new EventPolls(machine),
         new Semaphore(EVENT_ARCHIVE_READERS_MAX),
         new Rankings(machine::view),
-        wanted);
+        wanted,
+        new MarketQueries(machine, feed));
   }
 
   private static CallRules rulesOf(ReplicatedMachine machine) {
     return ((HostedTrading) machine.blueprint()).trading().calls();
   }
 
-  /** Fails with a {@link Refusal} if a long poll is malformed. */
-  CompletableFuture<Void> whenDue(MachineCall call, Identity asker) {
-    if (!call.getType().equals(ListEventsRequest.getDescriptor().getFullName())) {
-      return CompletableFuture.completedFuture(null);
+  /** Fails with a {@link Refusal} if a query that may wait is malformed. */
+  CompletableFuture<Prefetched> whenDue(MachineCall call, Identity asker) {
+    if (!WAITING_TYPES.contains(call.getType())) {
+      return CompletableFuture.completedFuture(Prefetched.NOTHING);
     }
     try {
-      return polls.whenDue((ListEventsRequest) parse(rules.query(call.getType()), call), asker);
+      Message request = parse(rules.query(call.getType()), call);
+      return request instanceof ListEventsRequest poll
+          ? polls.whenDue(poll, asker).thenApply(due -> Prefetched.NOTHING)
+          : market.prefetch(request);
     } catch (IllegalArgumentException malformed) {
       return CompletableFuture.failedFuture(
           new RefusedException(Refusal.invalid(malformed.getMessage())));
@@ -106,7 +123,8 @@ record TypedCalls(
         declared.feature(call.getBody()).isIn(query.view())
             ? null
             : Refusal.overloaded("the cluster is being upgraded"));
-    return declared.answer(request, new CallerView(query, archiveReaders, rankings, wanted));
+    return declared.answer(
+        request, new CallerView(query, archiveReaders, rankings, wanted, market));
   }
 
   private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {

@@ -7,6 +7,7 @@ import io.rialto.machine.Messages;
 import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.adapter.AskedQuery;
+import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Operation;
@@ -87,7 +88,9 @@ class ArchivedEventsTest {
   private QueryReply ask(String after) {
     MachineCall call =
         MachineCalls.of(ListEventsRequest.newBuilder().setUser("alice").setAfter(after).build());
-    AskedQuery query = new AskedQuery(call, ALICE, cluster.view("n3"), true, cluster.archive("n3"));
+    AskedQuery query =
+        new AskedQuery(
+            call, ALICE, cluster.view("n3"), true, cluster.archive("n3"), Prefetched.NOTHING);
     return await()
         .atMost(TestNode.PATIENCE)
         .pollDelay(Duration.ZERO)

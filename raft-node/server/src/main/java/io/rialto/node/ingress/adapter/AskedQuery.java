@@ -10,6 +10,12 @@ import io.rialto.proto.trading.MachineCall;
  *
  * @param asker as the view knows them
  * @param isLinearizable whether the view has all that was acknowledged before the query
+ * @param prefetched what {@link MachineAdapter#whenDue} has given
  */
 public record AskedQuery(
-    MachineCall call, Identity asker, StateView view, boolean isLinearizable, Archive archive) {}
+    MachineCall call,
+    Identity asker,
+    StateView view,
+    boolean isLinearizable,
+    Archive archive,
+    Prefetched prefetched) {}

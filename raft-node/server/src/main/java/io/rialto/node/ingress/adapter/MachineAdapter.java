@@ -78,9 +78,12 @@ public interface MachineAdapter {
     return query(query);
   }
 
-  /** Completes when a query is to be answered: at once, unless it is a long poll. */
-  default CompletableFuture<Void> whenDue(MachineCall query, Identity asker) {
-    return CompletableFuture.completedFuture(null);
+  /**
+   * Completes when a query is to be answered: at once, unless it is a long poll or needs data from
+   * outside.
+   */
+  default CompletableFuture<Prefetched> whenDue(MachineCall query, Identity asker) {
+    return CompletableFuture.completedFuture(Prefetched.NOTHING);
   }
 
   /** Writes those of a block's events that a request asks for. */

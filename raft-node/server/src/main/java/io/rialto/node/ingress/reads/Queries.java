@@ -7,6 +7,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.policy.LargeReplies;
@@ -86,6 +87,7 @@ final class Queries {
                   fits ? null : Refusal.overloaded("too many large queries wait on this node"));
               return adapter.whenDue(call, query.identity);
             })
+        .thenAccept(prefetched -> query.prefetched = prefetched)
         .thenComposeAsync(due -> reach.get(), inCall)
         .thenCompose(reached -> query.run())
         .thenComposeAsync(query::holdIfAwaiting, inCall)
@@ -104,6 +106,7 @@ final class Queries {
     private final long waitMillis;
     private final Deadline endOfWait;
     private volatile long begunNanos;
+    private volatile Prefetched prefetched = Prefetched.NOTHING;
 
     Query(QueryRequest request) {
       this.request = request;
@@ -166,7 +169,8 @@ final class Queries {
         boolean isStrict = request.getConsistency() == Consistency.STRICT;
         // A dispute may have begun during the wait.
         Reads.require(isStrict ? machine.dispute().map(Refusal::disputed).orElse(null) : null);
-        AskedQuery query = new AskedQuery(request.getCall(), asker, view, isStrict, archive);
+        AskedQuery query =
+            new AskedQuery(request.getCall(), asker, view, isStrict, archive, prefetched);
         List<String> awaited = new ArrayList<>();
         QueryReply.Builder answer =
             waitMillis == 0 ? adapter.query(query) : adapter.query(query, awaited::addAll);

@@ -54,7 +54,10 @@ final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
 
   synchronized PriceHealth health() {
     PriceHealth.Builder health =
-        PriceHealth.newBuilder().setSourceName(latest.getSourceName()).setProxySilent(isSilent());
+        PriceHealth.newBuilder()
+            .setSourceName(latest.getSourceName())
+            .setPriceModel(latest.getPriceModel())
+            .setProxySilent(isSilent());
     if (latest.hasHttpSource()) {
       health.setHttpSource(latest.getHttpSource()).setSourceName(latest.getHttpSource().getName());
     }

@@ -5,6 +5,10 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.quotes.ListingsPart;
+import io.rialto.proto.quotes.ListingsRequest;
+import io.rialto.proto.quotes.PastPricesReply;
+import io.rialto.proto.quotes.PastPricesRequest;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.QuoteProxyStatusRequest;
@@ -28,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** A quote proxy over real gRPC that signs what a test wants it to say. */
@@ -41,6 +46,12 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
   private final Map<String, Long> prices = new ConcurrentHashMap<>();
   private final Map<String, List<Runnable>> held = new ConcurrentHashMap<>();
   private final List<QuoteRequest> requests = new CopyOnWriteArrayList<>();
+  private final List<PastPricesRequest> pastRequests = new CopyOnWriteArrayList<>();
+  private volatile BiConsumer<PastPricesRequest, StreamObserver<PastPricesReply>> past =
+      super::getPastPrices;
+  private volatile List<ListingsPart> listings = List.of();
+  private volatile QuoteProxyStatus status =
+      QuoteProxyStatus.newBuilder().setSourceName("simulated").build();
   private volatile Status failure;
   private volatile QuoteFailure told = QuoteFailure.getDefaultInstance();
   private volatile boolean silent;
@@ -165,6 +176,26 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
     afterSigning = change;
   }
 
+  /** Names the source in the status. Without parts, it has no list of companies. */
+  public void source(String name, String priceModel, List<ListingsPart> parts) {
+    listings = parts;
+    status =
+        QuoteProxyStatus.newBuilder()
+            .setSourceName(name)
+            .setPriceModel(priceModel)
+            .setListingsMillis(parts.isEmpty() ? 0 : parts.get(0).getFetchedMillis())
+            .build();
+  }
+
+  /** Until this is called, it has no past prices, like a proxy of 0.4.0. */
+  public void onPastPrices(BiConsumer<PastPricesRequest, StreamObserver<PastPricesReply>> answer) {
+    past = answer;
+  }
+
+  public List<PastPricesRequest> pastRequests() {
+    return List.copyOf(pastRequests);
+  }
+
   /** What was asked for, in order. */
   public List<QuoteRequest> requests() {
     return List.copyOf(requests);
@@ -200,7 +231,19 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
 
   @Override
   public void status(QuoteProxyStatusRequest request, StreamObserver<QuoteProxyStatus> out) {
-    out.onNext(QuoteProxyStatus.newBuilder().setSourceName("simulated").build());
+    out.onNext(status);
+    out.onCompleted();
+  }
+
+  @Override
+  public void getPastPrices(PastPricesRequest request, StreamObserver<PastPricesReply> out) {
+    pastRequests.add(request);
+    past.accept(request, out);
+  }
+
+  @Override
+  public void getListings(ListingsRequest request, StreamObserver<ListingsPart> out) {
+    listings.forEach(out::onNext);
     out.onCompleted();
   }
 

@@ -36,7 +36,10 @@ public final class CallRules {
           new SetClosingPrice(),
           new CorrectRanking(),
           new ListValues(),
-          new ListHoldings());
+          new ListHoldings(),
+          new SearchCompanies(),
+          new ListCompanies(),
+          new GetPriceSeries());
 
   public static final CallRules STANDARD =
       new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);

@@ -24,6 +24,12 @@ record HeldQuote(
         quote.quoteServerTimeMillis());
   }
 
+  /** Its source is not known. */
+  static HeldQuote of(WatchedQuote quote) {
+    return new HeldQuote(
+        quote.symbol(), quote.priceCents(), quote.timeMillis(), "", quote.sourceTimeMillis());
+  }
+
   /** The same under another spelling. */
   HeldQuote as(String spelling) {
     return spelling.equals(symbol)

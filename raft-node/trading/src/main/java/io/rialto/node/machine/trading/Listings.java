@@ -44,9 +44,7 @@ record Listings(StateReader state) {
   }
 
   boolean counts(WatchedQuote quote) {
-    return counts(
-        new HeldQuote(
-            quote.symbol(), quote.priceCents(), quote.timeMillis(), "", quote.sourceTimeMillis()));
+    return counts(HeldQuote.of(quote));
   }
 
   /** The price at which holdings are valued. There is none while only some of them are split. */

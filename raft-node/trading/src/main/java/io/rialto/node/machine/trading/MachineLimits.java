@@ -135,6 +135,17 @@ public record MachineLimits(
    */
   public static final int QUOTES_KEPT = 20_000;
 
+  /** Characters of the text of a search for companies. */
+  public static final int SEARCH_LENGTH_MAX = 64;
+
+  public static final int SEARCH_RESULTS_MAX = 50;
+
+  /** Symbols whose companies one query asks for. */
+  public static final int COMPANY_SYMBOLS_MAX = 200;
+
+  /** Points in a series of prices, logged and simulated ones together. */
+  public static final int SERIES_POINTS_MAX = 1_000;
+
   /** A user's latest commands that a summary shows. */
   public static final int TRANSACTIONS_KEPT = 20;
 

@@ -32,6 +32,16 @@ public interface QueryContext {
     return new Ranking(state(), closing);
   }
 
+  /** Only a serving node has them. */
+  default Companies companies() {
+    throw new UnsupportedOperationException("no list of companies");
+  }
+
+  /** What the node has fetched for this query. Only a serving node does so. */
+  default SourcePrices sourcePrices() {
+    throw new UnsupportedOperationException("no price source");
+  }
+
   /** The audit log of a user, or with "" of everyone. Throws if the caller may not read it. */
   AuditSource audit(String user);
 

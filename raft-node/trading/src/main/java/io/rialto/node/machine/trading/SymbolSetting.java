@@ -4,7 +4,9 @@ import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.shape.SymbolRules;
 
 /**
  * Whether the cluster accepts exchange symbols, or only the course's three letters. The leader
@@ -23,6 +25,14 @@ public final class SymbolSetting {
   SymbolSetting(Rows rows) {
     this.rows = rows;
     isExchange = rows.get(Table.META, Keys.SYMBOLS) != null;
+  }
+
+  static SymbolRules in(StateReader state) {
+    return rules(state.get(Table.META, Keys.SYMBOLS) != null);
+  }
+
+  static SymbolRules rules(boolean isExchange) {
+    return isExchange ? SymbolRules.EXCHANGE : SymbolRules.COURSE;
   }
 
   boolean isExchange() {
