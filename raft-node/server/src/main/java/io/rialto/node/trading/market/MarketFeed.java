@@ -17,6 +17,7 @@ import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -50,7 +51,9 @@ public final class MarketFeed implements AutoCloseable {
           });
 
   private volatile QuoteProxyStatus status = QuoteProxyStatus.getDefaultInstance();
-  private volatile CompanyIndex companies = CompanyIndex.SHIPPED;
+
+  /** Null without a provider's list, so that a node's start does not wait for the shipped one. */
+  private volatile CompanyIndex withProvider;
 
   /**
    * @param endpoints host:port of each quote proxy, the preferred one first
@@ -67,7 +70,7 @@ public final class MarketFeed implements AutoCloseable {
   }
 
   public CompanyIndex companies() {
-    return companies;
+    return Objects.requireNonNullElse(withProvider, CompanyIndex.SHIPPED);
   }
 
   /** The name of the proxy's price source; empty until a proxy has answered. */
@@ -102,10 +105,10 @@ public final class MarketFeed implements AutoCloseable {
               .withDeadlineAfter(Limits.QUOTE_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .status(QuoteProxyStatusRequest.getDefaultInstance());
       long listedMillis = status.getListingsMillis();
-      if (listedMillis != 0 && listedMillis != companies.fetchedMillis()) {
+      if (listedMillis != 0 && listedMillis != companies().fetchedMillis()) {
         fetchListings(channel);
-      } else if (listedMillis == 0 && !source().equals(companies.provider())) {
-        companies = CompanyIndex.SHIPPED;
+      } else if (listedMillis == 0 && !source().equals(companies().provider())) {
+        withProvider = null;
       }
     } catch (StatusRuntimeException e) {
       // The leader's quote desk raises the alarm about a proxy that is down.
@@ -128,8 +131,8 @@ public final class MarketFeed implements AutoCloseable {
             .forEach(listed::add);
       }
     }
-    if (part.getFetchedMillis() != 0 && part.getFetchedMillis() != companies.fetchedMillis()) {
-      companies = new CompanyIndex(part.getProvider(), part.getFetchedMillis(), listed);
+    if (part.getFetchedMillis() != 0 && part.getFetchedMillis() != companies().fetchedMillis()) {
+      withProvider = new CompanyIndex(part.getProvider(), part.getFetchedMillis(), listed);
       LOG.info(
           "the search has {} companies of the price provider, and room for {}",
           listed.size(),
@@ -143,7 +146,7 @@ public final class MarketFeed implements AutoCloseable {
       return QuotesGrpc.newBlockingStub(channel)
           .withDeadlineAfter(LISTINGS_MILLIS_MAX, TimeUnit.MILLISECONDS)
           .getListings(
-              ListingsRequest.newBuilder().setKnownMillis(companies.fetchedMillis()).build());
+              ListingsRequest.newBuilder().setKnownMillis(companies().fetchedMillis()).build());
     } finally {
       call.detach(before);
     }

@@ -9,6 +9,15 @@ import org.junit.jupiter.api.Test;
 
 class ProxyWatchTest {
   @Test
+  void thePriceModelIsPassedOn() {
+    ProxyWatch watch = new ProxyWatch(List.of());
+
+    watch.onNext(QuoteProxyStatus.newBuilder().setPriceModel("legacy").build());
+
+    assertThat(watch.health().getPriceModel()).isEqualTo("legacy");
+  }
+
+  @Test
   void aNewTermDoesNotPlanWithTheBudgetOfAnEarlierOne() {
     ProxyWatch watch = new ProxyWatch(List.of());
     watch.onNext(

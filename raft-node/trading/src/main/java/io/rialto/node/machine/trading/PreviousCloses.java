@@ -23,9 +23,12 @@ final class PreviousCloses {
     rows = new ClosingRows(state);
   }
 
-  /** The provider's, or else that of a stored closing. Neither reaches back across a split. */
+  /**
+   * The provider's, or else that of a stored closing of the latest quote's source. Neither reaches
+   * back across a split.
+   */
   Optional<Long> of(
-      String symbol, long priceTimeMillis, SourcePrices.OfSymbol provided, Listing listing) {
+      HeldQuote latest, long priceTimeMillis, SourcePrices.OfSymbol provided, Listing listing) {
     // Nothing says whether a provider has adjusted its previous close for a recent split.
     boolean isOfProvider =
         listing.counts(
@@ -33,7 +36,7 @@ final class PreviousCloses {
             && isSameDay(provided.seenMillis(), priceTimeMillis);
     return isOfProvider
         ? Optional.of(provided.previousCloseCents())
-        : ofClosings(symbol, priceTimeMillis).filter(listing::counts).map(Listing.Price::cents);
+        : ofClosings(latest, priceTimeMillis).filter(listing::counts).map(Listing.Price::cents);
   }
 
   /** Also by UTC, because Asian exchanges are open when the day changes in New York. */
@@ -46,13 +49,14 @@ final class PreviousCloses {
     return Math.floorDiv(millis - DAY_CHANGE_MILLIS, Settings.DAY_MILLIS);
   }
 
-  private Optional<Listing.Price> ofClosings(String symbol, long priceTimeMillis) {
+  private Optional<Listing.Price> ofClosings(HeldQuote latest, long priceTimeMillis) {
     if (stored == null) {
       stored = rows.stored();
     }
     return stored.stream()
         .filter(closing -> Math.abs(closing.getTimeMillis() - priceTimeMillis) <= GAP_MILLIS_MAX)
-        .flatMap(closing -> rows.price(closing, symbol).stream())
+        .filter(closing -> closing.getPriceSource().equals(latest.source()))
+        .flatMap(closing -> rows.price(closing, latest.symbol()).stream())
         .filter(price -> price.getStatus().equals(ClosingStock.FETCHED))
         .filter(price -> tradingDay(price.getPriceTimeMillis()) < tradingDay(priceTimeMillis))
         .reduce((older, newer) -> newer)

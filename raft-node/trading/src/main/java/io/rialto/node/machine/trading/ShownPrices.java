@@ -150,9 +150,9 @@ final class ShownPrices {
             .map(PricePoint::getPriceCents);
       }
       // The simulator's change is over 24 hours, and must not turn into another one in an outage.
-      return label().priceModel().equals(MARKET_MODEL) && fetched.isIncomplete()
+      return quote == null || (label().priceModel().equals(MARKET_MODEL) && fetched.isIncomplete())
           ? Optional.empty()
-          : closes.of(symbol, priceTimeMillis, past, listing);
+          : closes.of(quote, priceTimeMillis, past, listing);
     }
   }
 }
