@@ -68,7 +68,8 @@ public final class PriceOptions {
           case "simulator" -> Prices.SIMULATOR;
           default ->
               throw new IllegalArgumentException(
-                  "--prices is one of legacy, simulator, finnhub, twelvedata and http");
+                  "--prices is one of legacy, simulator, finnhub, twelvedata and http; cluster up"
+                      + " also takes market");
         };
     if (Stream.of(
             options.keyFile,

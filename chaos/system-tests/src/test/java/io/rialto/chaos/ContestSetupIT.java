@@ -98,7 +98,8 @@ class ContestSetupIT {
 
     assertThat(up("--contest").words()).contains("up already");
     cli.ok("cluster", "down");
-    assertThat(up("--contest", "--no-console").words()).contains("keeps its settings");
+    assertThat(up("--contest", "--prices=market", "--no-console").words())
+        .contains("keeps its settings");
 
     assertThat(cli.ok("rules", "show", "--json")).contains("latest-price", "administrators");
     assertThat(cli.ok("invitations", "list")).isEqualTo(invitations).contains("1 of 50");
@@ -139,6 +140,7 @@ class ContestSetupIT {
     directory = checkout.path("restored");
     checkout.ok("rialto", "restore", backup, "--data", directory.toString());
     assertThat(up("--contest").words()).contains("not a contest");
+    assertThat(up("--prices=market", "--no-console").words()).contains("contest-seed to ");
     assertThat(up("--no-console").words()).contains("contest-seed to " + seedFile());
 
     Files.writeString(seedFile(), seed);

@@ -16,9 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -30,7 +28,6 @@ import java.util.zip.CRC32;
  */
 public record Contest(ClusterFile cluster) {
   private static final String UNFINISHED = "unfinished\n";
-  private static final int SEED_BYTES = 32;
   private static final int SEATS = 50;
   private static final Duration INVITATION_LIFE = Duration.ofDays(7);
   private static final String SAMPLE_SYMBOL = "IBM";
@@ -56,14 +53,11 @@ public record Contest(ClusterFile cluster) {
 
   /** For a cluster whose nodes have no data yet. */
   public void begin() throws IOException {
-    byte[] secret = new byte[SEED_BYTES];
-    new SecureRandom().nextBytes(secret);
     DurableFiles.createPrivateDirectory(marker().getParent());
     DurableFiles.writePrivate(marker(), UNFINISHED);
     // The nodes' data may only be unmounted, and a seed cannot be made again.
     if (!Files.exists(seedFile())) {
-      DurableFiles.writePrivate(
-          seedFile(), System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+      SeedFile.create(seedFile());
       DurableFiles.writePrivate(checksumFile(), checksum());
     }
   }
@@ -107,9 +101,7 @@ public record Contest(ClusterFile cluster) {
    * too.
    */
   private boolean hasSeed() throws IOException {
-    return Files.isRegularFile(seedFile())
-        && Files.readString(seedFile(), StandardCharsets.ISO_8859_1)
-            .matches("[0-9]{1,15} [0-9a-f]{64}\\s*")
+    return SeedFile.isWellFormed(seedFile())
         && (!Files.exists(checksumFile())
             || Files.readString(checksumFile()).strip().equals(checksum()));
   }

@@ -30,6 +30,7 @@ public record PriceSettings(Map<String, List<String>> options) {
   private static final String FILE = "prices.json";
 
   private static final String SIMULATOR = "simulator";
+  private static final String MARKET = "market";
   private static final String COMPLAINT = "quote-proxy: ";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -64,7 +65,22 @@ public record PriceSettings(Map<String, List<String>> options) {
 
   /** Whether the cluster runs a quote simulator. */
   public boolean isSimulator() {
-    return options.get(SOURCE).get(0).equalsIgnoreCase(SIMULATOR);
+    return options.get(SOURCE).get(0).equalsIgnoreCase(SIMULATOR) || isMarket();
+  }
+
+  /** Whether that simulator has {@link MarketPrices}. */
+  public boolean isMarket() {
+    return options.get(SOURCE).get(0).equalsIgnoreCase(MARKET);
+  }
+
+  /** The same with {@link MarketPrices} as the source. */
+  public PriceSettings withMarket() {
+    return with(Map.of(SOURCE, List.of(MARKET)));
+  }
+
+  /** To the proxy and to a contest, the market is simply the simulator. */
+  public PriceSettings withMarketAsSimulator() {
+    return isMarket() ? with(Map.of(SOURCE, List.of(SIMULATOR))) : this;
   }
 
   /** Whether the user, and no preset, says how the source's replies are read. */
@@ -92,7 +108,9 @@ public record PriceSettings(Map<String, List<String>> options) {
 
   List<String> words() {
     List<String> words = new ArrayList<>();
-    options.forEach((name, values) -> values.forEach(value -> words.add(name + "=" + value)));
+    withMarketAsSimulator()
+        .options
+        .forEach((name, values) -> values.forEach(value -> words.add(name + "=" + value)));
     return words;
   }
 

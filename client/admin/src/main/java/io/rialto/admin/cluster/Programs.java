@@ -95,9 +95,12 @@ public final class Programs {
     List<String> command = java.serviceCommand(proxyJar);
     command.addAll(simulatorWords(cluster, ledger.seed(), ledger.delayScale()));
     Contest contest = new Contest(cluster);
+    MarketPrices market = new MarketPrices(cluster);
     if (contest.exists()) {
       command.remove("--controllable");
       command.addAll(List.of("--contest-seed", contest.seedFile().toString()));
+    } else if (market.areChosen()) {
+      command.addAll(List.of("--contest-seed", market.seedFile().toString(), "--no-contest"));
     }
     return command;
   }

@@ -223,7 +223,18 @@ final class ClusterReportText {
   private static String line(QuoteProxyStatus figures) {
     return figures.hasHttpSource()
         ? hits(figures) + budget(figures.getHttpSource())
-        : hits(figures);
+        : hits(figures) + model(figures.getPriceModel());
+  }
+
+  private static String model(String priceModel) {
+    String words =
+        switch (priceModel) {
+          case "market" -> "prices from the simulated market";
+          case "legacy" ->
+              "simulated prices that jump as the legacy server's do; --prices market has calm ones";
+          default -> "";
+        };
+    return words.isEmpty() ? "" : String.format(Locale.ROOT, "%-15s %s%n", "", words);
   }
 
   private static String hits(QuoteProxyStatus figures) {
@@ -265,6 +276,12 @@ final class ClusterReportText {
     PriceHealth prices = prices(report);
     json.putObject("prices")
         .put("source", prices.getSourceName())
+        .put(
+            "model",
+            report
+                .quoteFigures()
+                .map(QuoteProxyStatus::getPriceModel)
+                .orElse(prices.getPriceModel()))
         .put("uncheckedSymbols", prices.getUncheckedSymbols())
         .put("uncheckedReason", prices.getUncheckedReason())
         .put("valuationsWaiting", prices.getValuationsWaiting())

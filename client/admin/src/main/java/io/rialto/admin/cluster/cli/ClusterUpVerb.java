@@ -95,13 +95,15 @@ final class ClusterUpVerb implements Callable<Integer> {
       paramLabel = "X",
       description =
           "Multiply the quote simulator's delays by X: 1 matches the real quote server, 0"
-              + " disables delays (default: 1, or 0 with --contest).")
+              + " disables delays (default: 1, or 0 with --contest or --prices market).")
   private Double delayScale;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "Random seed for the quote simulator's prices and delays (default: 1).")
+      description =
+          "Random seed for the quote simulator's prices and delays (default: 1). Not with"
+              + " --contest or --prices market.")
   private Long seed;
 
   @Option(
@@ -180,7 +182,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       Programs programs = Programs.below(Checkout.root());
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
-      prices.checkIfComplete(programs, contest.isAsked());
+      prices.checkIfComplete(programs, contest.isAsked(), seed != null);
       Optional<Relocation.Kind> stated = relocation.stated();
       checkBeforeWriting();
       Closeable lock = StartLock.take(Checkout.state(Checkout.root()), place());
@@ -192,10 +194,13 @@ final class ClusterUpVerb implements Callable<Integer> {
         } else if (Files.exists(place().resolve(ClusterFile.NAME))) {
           relocation.refuseCopiedInPlace(place());
         }
+        PriceChoice.Simulator simulator =
+            new PriceChoice.Simulator(
+                seed != null, delayScale != null, !Files.exists(place().resolve(ClusterFile.NAME)));
         ProcessCluster cluster = lay(programs, progress);
         KnownClusters.remember(cluster.directory());
         contest.begin(cluster, hasSeedOrMachine);
-        prices.applyTo(cluster, programs, progress);
+        prices.applyTo(cluster, programs, simulator, progress);
         prepare(new HealthPorts(cluster.directory()));
         cluster.setNodeOptions(nodeOptions());
         if (emptied != null) {
@@ -372,7 +377,10 @@ final class ClusterUpVerb implements Callable<Integer> {
     try {
       // With authentication or a public URL, the console must find them set up.
       boolean isPlain = cluster.file().tls() == null && !contest.hasPublicUrl(cluster);
-      prices.start(cluster, isPlain ? console::launch : () -> {});
+      prices.start(
+          cluster,
+          isPlain ? console::launch : () -> {},
+          line -> ClusterChoice.say(spec.commandLine().getErr(), line));
       setUpAccess(cluster);
       // Nobody would find it if this failed.
       CurrentCluster.become(Checkout.root(), cluster.directory());
