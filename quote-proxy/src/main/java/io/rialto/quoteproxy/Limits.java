@@ -224,5 +224,20 @@ public final class Limits {
   /** The invented path before the market's start: a month's chart, and two days to spare. */
   public static final int DAYS_BEFORE_START = 32;
 
+  /** One reply with a provider's list of companies. Finnhub's is reported to have 7.4 MB. */
+  public static final int LISTINGS_BYTES_MAX = 33_554_432;
+
+  /** Companies in a provider's list; a longer one is refused. */
+  public static final int LISTINGS_MAX = 60_000;
+
+  /** Characters kept of a company's name. */
+  public static final int COMPANY_NAME_LENGTH_MAX = 120;
+
+  /** Redirects that one request for a list follows. */
+  public static final int LISTINGS_REDIRECTS_MAX = 3;
+
+  /** How long the body of such a reply may take. */
+  public static final long LISTINGS_MILLIS_MAX = 120_000;
+
   private Limits() {}
 }

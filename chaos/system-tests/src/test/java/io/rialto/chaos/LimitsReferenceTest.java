@@ -35,32 +35,24 @@ class LimitsReferenceTest {
           "raft-node/server",
           "client/sdk",
           "client/console",
+          "quote-proxy",
           "workloads",
           "client/admin");
 
   /** The class that holds each section's limits. */
   private static final Map<String, String> CLASSES =
-      Map.of(
-          "Commands",
-          "io.rialto.proto.shape.ShapeLimits",
-          "Sessions and logins",
-          "io.rialto.node.machine.chassis.ChassisLimits",
-          "Custom state machines",
-          "io.rialto.machine.plugin.RuleLimits",
-          "Jars",
-          "io.rialto.node.plugged.PluggedLimits",
-          "Orders, transfers and events",
-          "io.rialto.node.machine.trading.MachineLimits",
-          "Nodes",
-          "io.rialto.node.ops.Limits",
-          "Console",
-          "io.rialto.client.console.ops.ConsoleLimits",
-          "Workloads",
-          "io.rialto.workloads.WorkloadLimits",
-          "Local clusters",
-          "io.rialto.admin.cluster.ClusterLimits",
-          "Java SDK",
-          "io.rialto.client.sdk.ClientLimits");
+      Map.ofEntries(
+          Map.entry("Commands", "io.rialto.proto.shape.ShapeLimits"),
+          Map.entry("Sessions and logins", "io.rialto.node.machine.chassis.ChassisLimits"),
+          Map.entry("Custom state machines", "io.rialto.machine.plugin.RuleLimits"),
+          Map.entry("Jars", "io.rialto.node.plugged.PluggedLimits"),
+          Map.entry("Orders, transfers and events", "io.rialto.node.machine.trading.MachineLimits"),
+          Map.entry("Nodes", "io.rialto.node.ops.Limits"),
+          Map.entry("Console", "io.rialto.client.console.ops.ConsoleLimits"),
+          Map.entry("Workloads", "io.rialto.workloads.WorkloadLimits"),
+          Map.entry("Local clusters", "io.rialto.admin.cluster.ClusterLimits"),
+          Map.entry("Java SDK", "io.rialto.client.sdk.ClientLimits"),
+          Map.entry("Quote proxy", "io.rialto.quoteproxy.Limits"));
 
   /** The Python client's test_limits.py checks this section. */
   private static final String PYTHON = "Python client";

@@ -101,8 +101,9 @@ class RealPricesIT {
           .contains(symbol.equals("ZZQX") ? "\"UNKNOWN_SYMBOL\"" : "\"FOREIGN_CURRENCY\"");
     }
     assertThat(requests).hasSize(2);
+    // The third request was for the list of companies, which this provider lacks.
     assertThat(cli.ok("cluster", "status"))
-        .contains("prices from finnhub", "98 of 100 left today")
+        .contains("prices from finnhub", "97 of 100 left today")
         .doesNotContain("simulator");
     assertThat(cli.ok("cluster", "symbols", "exchange")).startsWith("exchange");
     assertThat(cli.run("cluster", "symbols", "course").words()).contains("cannot go back");
@@ -117,7 +118,7 @@ class RealPricesIT {
 
     checkout.setVariable(VARIABLE, KEY);
     assertThat(checkout.ok("rialto", "cluster", "up", "--no-console"))
-        .contains((100 - requests.size()) + " of 100 left today");
+        .contains((99 - requests.size()) + " of 100 left today");
     assertThat(cli.ok("buy", "alice", "BRK.B", "1000"))
         .contains("BRK.B at 261.74", "price as of 2023-11-1");
   }

@@ -13,7 +13,9 @@ enum BudgetClaim {
   /** A scheduled fetch under latest-price. */
   CLOSING,
   NEXT_PRICE_COMMAND,
-  NEXT_PRICE_VALUATION;
+  NEXT_PRICE_VALUATION,
+  /** The provider's list of companies, which takes only what lookups can spare. */
+  LISTINGS;
 
   static BudgetClaim of(FetchTerms terms, Demand.Want want) {
     if (terms.isScheduled()) {

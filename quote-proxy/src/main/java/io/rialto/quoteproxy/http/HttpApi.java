@@ -8,13 +8,16 @@ import java.util.Optional;
  * How a provider is asked, and where its JSON reply has what.
  *
  * @param errors any of these marks a reply as an error, whatever its HTTP status
+ * @param lists together they name the provider's US stocks and funds; each costs one request
  */
 public record HttpApi(
     Provider provider,
     RequestTemplate request,
     JsonPointer price,
     Optional<JsonPointer> time,
-    List<JsonPointer> errors) {
+    List<JsonPointer> errors,
+    Optional<JsonPointer> previousClose,
+    List<String> lists) {
 
   /**
    * Finnhub's quote endpoint.
@@ -24,12 +27,13 @@ public record HttpApi(
   public static HttpApi finnhub(Optional<String> base) {
     String url = root(base.orElse("https://finnhub.io")).replaceFirst("/api/v1$", "");
     return of(
-        Provider.FINNHUB,
-        new RequestTemplate(
-            url + "/api/v1/quote?symbol={symbol}", List.of("X-Finnhub-Token: {key}")),
-        "/c",
-        Optional.of("/t"),
-        List.of("/error"));
+            Provider.FINNHUB,
+            new RequestTemplate(
+                url + "/api/v1/quote?symbol={symbol}", List.of("X-Finnhub-Token: {key}")),
+            "/c",
+            Optional.of("/t"),
+            List.of("/error"))
+        .withDisplay("/pc", url + "/api/v1/stock/symbol?exchange=US");
   }
 
   /**
@@ -41,11 +45,13 @@ public record HttpApi(
   public static HttpApi twelveData(Optional<String> base) {
     String url = root(base.orElse("https://api.twelvedata.com"));
     return of(
-        Provider.TWELVE_DATA,
-        new RequestTemplate(url + "/quote?symbol={symbol}", List.of("Authorization: apikey {key}")),
-        "/close",
-        Optional.of("/last_quote_at"),
-        List.of("/code", "/message", "/status"));
+            Provider.TWELVE_DATA,
+            new RequestTemplate(
+                url + "/quote?symbol={symbol}", List.of("Authorization: apikey {key}")),
+            "/close",
+            Optional.of("/last_quote_at"),
+            List.of("/code", "/message", "/status"))
+        .withDisplay("/previous_close", url + "/stocks?country=US", url + "/etfs?country=US");
   }
 
   /** Any other provider; throws {@link IllegalArgumentException} for what is no JSON pointer. */
@@ -65,7 +71,14 @@ public record HttpApi(
         request,
         pointer(price),
         time.map(HttpApi::pointer),
-        errors.stream().map(HttpApi::pointer).toList());
+        errors.stream().map(HttpApi::pointer).toList(),
+        Optional.empty(),
+        List.of());
+  }
+
+  private HttpApi withDisplay(String close, String... listUrls) {
+    return new HttpApi(
+        provider, request, price, time, errors, Optional.of(pointer(close)), List.of(listUrls));
   }
 
   private static String root(String base) {

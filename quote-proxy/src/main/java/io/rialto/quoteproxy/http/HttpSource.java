@@ -1,7 +1,10 @@
 package io.rialto.quoteproxy.http;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.shape.PriceProblems;
+import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.Demand;
@@ -66,6 +69,12 @@ public final class HttpSource implements Upstream {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private final FutureTimes futureTimes;
+  private final Cache<String, PreviousClose> previousCloses =
+      Caffeine.newBuilder().maximumSize(Limits.CACHED_QUOTES_MAX).build();
+  private final Listings listings;
+
+  /** From a symbol's latest reply, whose price had the source's time {@code seenMillis}. */
+  public record PreviousClose(long cents, long seenMillis) {}
 
   private boolean isKeyRejected;
   private long keyTriedAtMillis;
@@ -96,6 +105,30 @@ public final class HttpSource implements Upstream {
             options.perDay(),
             clock,
             budgetWriter);
+    listings = new Listings(options, directory, clock, budget, this::hasUsableKey);
+  }
+
+  public Listings listings() {
+    return listings;
+  }
+
+  public Optional<PreviousClose> previousClose(String symbol) {
+    return Optional.ofNullable(previousCloses.getIfPresent(SymbolSpelling.canonical(symbol)));
+  }
+
+  private void keepPreviousClose(LegacyQuote quote, byte[] body) {
+    String stock = SymbolSpelling.canonical(quote.request().symbol());
+    long cents = reader.previousCloseCents(body);
+    // Without a time, nobody could tell which day the close precedes.
+    if (cents == 0 || quote.quoteServerTimeMillis() == 0) {
+      previousCloses.invalidate(stock);
+    } else {
+      previousCloses.put(stock, new PreviousClose(cents, quote.quoteServerTimeMillis()));
+    }
+  }
+
+  private synchronized boolean hasUsableKey() {
+    return !isKeyRejected;
   }
 
   @Override
@@ -123,6 +156,7 @@ public final class HttpSource implements Upstream {
                 LegacyQuote quote = read(request, head.get(), bytes, failure);
                 keyAccepted();
                 futureTimes.check(request.symbol(), quote.quoteServerTimeMillis(), clock.millis());
+                keepPreviousClose(quote, bytes);
                 return quote;
               } catch (SourceException refused) {
                 learn(refused, key);

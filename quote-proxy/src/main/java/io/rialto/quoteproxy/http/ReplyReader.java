@@ -71,6 +71,15 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
         QuoteText.API_PREFIX + api.provider().word());
   }
 
+  /** Of a reply that {@link #read} has accepted; 0 if it has none that could be a price. */
+  long previousCloseCents(byte[] body) {
+    return api.previousClose()
+        .flatMap(pointer -> JsonValues.decimal(parsed(body).at(pointer)))
+        .filter(close -> close.compareTo(PRICE_MIN) >= 0 && close.compareTo(PRICE_MAX) <= 0)
+        .map(ReplyReader::rounded)
+        .orElse(0L);
+  }
+
   private static JsonNode parsed(byte[] body) {
     try {
       return body.length > Limits.HTTP_REPLY_BYTES_MAX
@@ -120,6 +129,10 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
     if (price.compareTo(PRICE_MIN) < 0) {
       throw SourceException.rejected(HitFault.PRICE_BELOW_ONE_CENT, symbol);
     }
+    return rounded(price);
+  }
+
+  private static long rounded(BigDecimal price) {
     return price.setScale(CENT_DIGITS, RoundingMode.HALF_UP).unscaledValue().longValueExact();
   }
 

@@ -63,6 +63,9 @@ public final class RequestBudget {
   /** Unscheduled requests other than valuations. */
   private final MinuteWindow lookupMinute = new MinuteWindow();
 
+  /** Whether scheduled fetches may come, by the latest request for a price. */
+  private boolean mayHaveSchedule = true;
+
   private long heldForValuationsUntilMillis;
   private long day;
   private long today;
@@ -86,6 +89,9 @@ public final class RequestBudget {
   /** Counts one request; throws, and counts nothing, if it may not be sent now. */
   synchronized void spend(BudgetClaim claim, FetchTerms terms) throws SourceException {
     long now = advance();
+    if (claim != BudgetClaim.LISTINGS) {
+      mayHaveSchedule = terms.isNextPrice() || terms.hasClosings() || terms.isScheduled();
+    }
     if (pausedUntilMillis > now) {
       throw SourceException.paused(PriceProblems.RATE_LIMITED, rateLimited(pausedUntilMillis - now))
           .lasting(pausedUntilMillis - now);
@@ -176,6 +182,7 @@ public final class RequestBudget {
           case VALUATION ->
               Math.max(forValuations, Math.min(valuations - valuationsToday, share - today));
           case SCHEDULE -> share - backgroundToday;
+          case LISTINGS -> quarter / 2 - (today - backgroundToday);
           case CLOSING -> perDay - today - forValuations;
           case NEXT_PRICE_COMMAND -> quarter - (today - backgroundToday) - forValuations;
           case NEXT_PRICE_VALUATION ->
@@ -201,6 +208,9 @@ public final class RequestBudget {
     if (perMinute == 0) {
       return 0;
     }
+    if (claim == BudgetClaim.LISTINGS && perMinute < Limits.BUDGET_PARTS) {
+      return MINUTE_MILLIS;
+    }
     long room = unscheduledRoom(terms);
     long valuations = ((terms.isNextPrice() ? room : quarter(room)) + 1) / 3;
     long held = now < heldForValuationsUntilMillis ? valuations : 0;
@@ -215,6 +225,9 @@ public final class RequestBudget {
               unscheduledMinute.waitMillis(
                   Math.min(room / 2, backgroundShare(room) - terms.ordersPerMinute()), now);
           case NEXT_PRICE_VALUATION -> unscheduledMinute.waitMillis(room * 2 / 3, now);
+          case LISTINGS ->
+              unscheduledMinute.waitMillis(
+                  backgroundShare(mayHaveSchedule ? quarter(perMinute) : perMinute), now);
         };
     if (claim.isValuation()) {
       waitMillis = Math.min(waitMillis, valuationMinute.waitMillis(valuations, now));

@@ -78,8 +78,18 @@ public final class RequestTemplate {
   }
 
   HttpRequest request(String symbol, String key) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri(symbol, key));
-    request.header("Accept", "application/json").header("User-Agent", "rialto-quote-proxy");
+    return withHeaders(uri(symbol, key), symbol, key).build();
+  }
+
+  static HttpRequest.Builder withoutKey(URI uri) {
+    return HttpRequest.newBuilder(uri)
+        .header("Accept", "application/json")
+        .header("User-Agent", "rialto-quote-proxy");
+  }
+
+  /** The headers carry the key, so the address must be the provider's own. */
+  HttpRequest.Builder withHeaders(URI uri, String symbol, String key) {
+    HttpRequest.Builder request = withoutKey(uri);
     for (String header : headers) {
       Matcher parts = HEADER.matcher(header);
       if (!parts.matches()) {
@@ -87,7 +97,7 @@ public final class RequestTemplate {
       }
       request.setHeader(parts.group(1), parts.group(2).replace(SYMBOL, symbol).replace(KEY, key));
     }
-    return request.build();
+    return request;
   }
 
   private URI uri(String symbol, String key) {

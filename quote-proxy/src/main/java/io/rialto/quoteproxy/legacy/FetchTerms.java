@@ -9,7 +9,7 @@ public record FetchTerms(
     long ordersPerMinute,
     boolean hasClosings,
     long closingPerMinute) {
-  static final FetchTerms DEFAULT =
+  public static final FetchTerms DEFAULT =
       new FetchTerms(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED, false, 0, false, 0);
 
   public boolean isScheduled() {

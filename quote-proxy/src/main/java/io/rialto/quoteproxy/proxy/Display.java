@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.proxy;
 
+import io.rialto.proto.quotes.ListingsPart;
 import io.rialto.proto.quotes.PastPricesReply;
 import io.rialto.quoteproxy.PathQuery;
 import java.util.List;
@@ -23,6 +24,11 @@ interface Display extends AutoCloseable {
   /** Fails with the gRPC status that the caller should get. */
   default CompletableFuture<PastPricesReply> pastPrices(List<PathQuery> queries, long waitMillis) {
     return CompletableFuture.completedFuture(withoutPrices(queries));
+  }
+
+  /** The whole list of companies as one part, which is empty without one. */
+  default ListingsPart listings() {
+    return ListingsPart.getDefaultInstance();
   }
 
   static PastPricesReply withoutPrices(List<PathQuery> queries) {

@@ -28,6 +28,7 @@ record ProxyFigures(
             .setProxyName(proxyName)
             .setSourceName(sourceName)
             .setPriceModel(display.priceModel())
+            .setListingsMillis(display.listings().getFetchedMillis())
             .setPolicy(of(policy))
             .setCacheHits(calls.cacheHits())
             .setJoined(calls.joined())

@@ -64,11 +64,13 @@ public final class QuoteProxy implements AutoCloseable {
   /** Starts a proxy by this machine's clock. */
   public static QuoteProxy start(ProxyOptions options)
       throws IOException, GeneralSecurityException {
-    return start(options, Clock.systemUTC(), Ticker.systemTicker());
+    QuoteProxy proxy = start(options, Clock.systemUTC(), Ticker.systemTicker());
+    proxy.startDisplay();
+    return proxy;
   }
 
   /**
-   * Starts a proxy; its port is open when this returns.
+   * Starts a proxy without {@link #startDisplay}; its port is open when this returns.
    *
    * @param clock stamps the quotes
    * @param ticker ages the cache and all else that takes its time, whatever happens to the clock
@@ -83,7 +85,6 @@ public final class QuoteProxy implements AutoCloseable {
       proxy.close();
       throw new IOException("cannot listen on " + options.listen() + ": " + e.getMessage(), e);
     }
-    proxy.display.start();
     proxy.health.setStatus(QuotesGrpc.SERVICE_NAME, ServingStatus.SERVING);
     LOG.info(
         "{} asks {}, is {} and signs with key {}",
@@ -107,11 +108,9 @@ public final class QuoteProxy implements AutoCloseable {
     this.callThreads = Executors.newFixedThreadPool(THREADS, daemons("quote-call"));
     Optional<HedgeOptions> hedging =
         options.policy() == Policy.HEDGED ? Optional.of(options.hedges()) : Optional.empty();
-    this.source = new SourceFront(upstream(clock), options.source(), hedging, timer, ticker::read);
-    this.display =
-        options.prices().isSimulator()
-            ? new SimulatorPaths(options.source().endpoint(), daemons("quote-path"))
-            : Display.NOTHING;
+    Upstream upstream = upstream(clock);
+    this.source = new SourceFront(upstream, options.source(), hedging, timer, ticker::read);
+    this.display = display(upstream);
     Supplier<QuoteCache> caches =
         () -> new QuoteCache(clock, ticker, keyId -> keys.ring().publishes(keyId));
     QuoteCache cache = caches.get();
@@ -167,6 +166,20 @@ public final class QuoteProxy implements AutoCloseable {
     return http.isPresent()
         ? new HttpSource(http.get(), options.dataDirectory(), options.source().hitMillis(), clock)
         : Upstream.legacy(options.source(), options.prices().isSimulator(), timer);
+  }
+
+  private Display display(Upstream upstream) {
+    if (upstream instanceof HttpSource provider) {
+      return new ProviderDisplay(provider, daemons("quote-listings"));
+    }
+    return options.prices().isSimulator()
+        ? new SimulatorPaths(options.source().endpoint(), daemons("quote-path"))
+        : Display.NOTHING;
+  }
+
+  /** From now on, the proxy asks its source for more than quotes. */
+  void startDisplay() {
+    display.start();
   }
 
   private void repeat(Runnable look, long pauseMillis) {

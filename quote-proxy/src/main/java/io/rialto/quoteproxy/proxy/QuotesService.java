@@ -5,6 +5,8 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.proto.quotes.ListingsPart;
+import io.rialto.proto.quotes.ListingsRequest;
 import io.rialto.proto.quotes.PastPricesReply;
 import io.rialto.proto.quotes.PastPricesRequest;
 import io.rialto.proto.quotes.PathRequest;
@@ -131,6 +133,15 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
   private static PathQuery query(PathRequest path) {
     return new PathQuery(
         path.getSymbol(), path.getFromMillis(), path.getUntilMillis(), path.getPointsMax());
+  }
+
+  @Override
+  public void getListings(ListingsRequest request, StreamObserver<ListingsPart> observer) {
+    ServerCallStreamObserver<ListingsPart> caller =
+        (ServerCallStreamObserver<ListingsPart>) observer;
+    caller.setOnCancelHandler(() -> {});
+    caller.setOnReadyHandler(
+        new ListingsStream(figures.display().listings(), request.getKnownMillis(), caller));
   }
 
   @Override

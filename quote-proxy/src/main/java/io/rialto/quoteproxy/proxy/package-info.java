@@ -6,5 +6,8 @@
  * keeps no state but its keys; after a restart its cache is empty, and only what is asked for is
  * fetched again. Under the policy EAGER, what is asked for often is fetched again before it is
  * asked for.
+ *
+ * <p>The exception is {@link io.rialto.quoteproxy.proxy.Display}: paths and lists of companies are
+ * fetched by threads that block, and that no quote uses.
  */
 package io.rialto.quoteproxy.proxy;

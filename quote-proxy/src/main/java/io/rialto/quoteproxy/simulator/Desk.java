@@ -3,6 +3,9 @@ package io.rialto.quoteproxy.simulator;
 import io.rialto.quoteproxy.PathProtocol;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -87,6 +90,14 @@ final class Desk {
   /** A contest's price is that of the time which the reply states, however long it was delayed. */
   long priceCents(String symbol, Market.Answer answer, long timeMillis) {
     return contest.map(prices -> prices.priceCents(symbol, timeMillis)).orElse(answer.priceCents());
+  }
+
+  /** The market's price at the last midnight UTC, or the legacy model's first one. */
+  long previousCloseCents(String symbol, long nowMillis) {
+    long midnight = Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.DAYS).toEpochMilli();
+    return contest
+        .map(prices -> prices.priceCents(symbol, midnight))
+        .orElseGet(() -> market.firstPriceCents(symbol.toUpperCase(Locale.ROOT)));
   }
 
   /** The reply to something that is no request. */

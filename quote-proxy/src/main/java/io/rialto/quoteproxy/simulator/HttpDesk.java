@@ -26,6 +26,16 @@ final class HttpDesk implements AutoCloseable {
   private static final String ZEROS = "{\"c\":0,\"d\":null,\"dp\":null,\"pc\":0,\"t\":0}";
   private static final int TOO_MANY_REQUESTS = 429;
 
+  private static final String COMPANIES =
+      """
+      [{"symbol":"AAPL","description":"APPLE INC","currency":"USD"},
+       {"symbol":"CROX","description":"CROCS INC","currency":"USD"},
+       {"symbol":"DUOL","description":"DUOLINGO INC","currency":"USD"},
+       {"symbol":"FIZZ","description":"NATIONAL BEVERAGE CORP","currency":"USD"},
+       {"symbol":"WING","description":"WINGSTOP INC","currency":"USD"},
+       {"symbol":"YETI","description":"YETI HOLDINGS INC","currency":"USD"}]
+      """;
+
   private final Desk desk;
   private final HttpServer server;
 
@@ -33,11 +43,18 @@ final class HttpDesk implements AutoCloseable {
     this.desk = desk;
     server = HttpServer.create(listen, 0);
     server.createContext("/api/v1/quote", this::handle);
+    server.createContext("/api/v1/stock/symbol", HttpDesk::list);
     server.start();
   }
 
   int port() {
     return server.getAddress().getPort();
+  }
+
+  private static void list(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      send(exchange, HttpURLConnection.HTTP_OK, COMPANIES, 0);
+    }
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -59,7 +76,8 @@ final class HttpDesk implements AutoCloseable {
   private void reply(HttpExchange exchange, String symbol, Market.Answer answer) {
     long second = Instant.now().getEpochSecond();
     long cents = desk.priceCents(symbol, answer, TimeUnit.SECONDS.toMillis(second));
-    String quote = "{\"c\":" + Money.format(cents) + ",\"t\":" + second + "}";
+    String close = Money.format(desk.previousCloseCents(symbol, TimeUnit.SECONDS.toMillis(second)));
+    String quote = "{\"c\":" + Money.format(cents) + ",\"pc\":" + close + ",\"t\":" + second + "}";
     try (exchange) {
       if (answer.fault().isEmpty()) {
         send(exchange, HttpURLConnection.HTTP_OK, quote, 0);

@@ -95,6 +95,10 @@ final class Market {
     return chance.uniform(symbol, request, Purpose.LIE) < 0.5;
   }
 
+  long firstPriceCents(String symbol) {
+    return moved(symbol, null).priceCents;
+  }
+
   private Move moved(String symbol, Move before) {
     if (before == null) {
       double start = START_PRICE.at(chance.uniform(symbol, 1, Purpose.START_PRICE));

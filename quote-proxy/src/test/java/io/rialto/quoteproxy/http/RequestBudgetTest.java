@@ -61,6 +61,33 @@ class RequestBudgetTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 0", "4, 1", "8, 1", "60, 12"})
+  void listsLeaveTheScheduleItsWholeMinute(int perMinute, int listsMax) {
+    RequestBudget budget = budget(perMinute, 0);
+    int lists = 0;
+    while (waitMillis(budget, BudgetClaim.LISTINGS, FetchTerms.DEFAULT) == 0) {
+      lists++;
+    }
+
+    assertThat(lists).isEqualTo(listsMax);
+    for (int i = 0; i < Math.max(1, perMinute * 3 / 4); i++) {
+      assertThat(waitMillis(budget, BudgetClaim.SCHEDULE, FetchTerms.DEFAULT)).isZero();
+    }
+  }
+
+  @Test
+  void listsUseOnlyHalfOfTheDaysLookupsAndWaitForAPause() {
+    RequestBudget budget = budget(0, 16);
+    budget.pause(HOUR);
+    assertThat(waitMillis(budget, BudgetClaim.LISTINGS, FetchTerms.DEFAULT)).isEqualTo(HOUR);
+    time.pass(HOUR);
+
+    assertThat(waitMillis(budget, BudgetClaim.LISTINGS, FetchTerms.DEFAULT)).isZero();
+    assertThat(waitMillis(budget, BudgetClaim.LISTINGS, FetchTerms.DEFAULT)).isZero();
+    assertThat(waitMillis(budget, BudgetClaim.LISTINGS, FetchTerms.DEFAULT)).isEqualTo(23 * HOUR);
+  }
+
   @Test
   void aKillBeforeAnyFsyncForgetsNoRequest() {
     assertThat(useUp(budget(3, 0), BudgetClaim.COMMAND, 0)).isEqualTo(3);

@@ -44,7 +44,9 @@ abstract class HttpProxyTrial {
 
   @AfterEach
   void noUserWasNamed() throws Exception {
-    proxy.close();
+    if (proxy != null) {
+      proxy.close();
+    }
     List<String> requests = List.copyOf(provider.requests());
     provider.reset();
     assertThat(requests).noneMatch(request -> request.contains(USER));
@@ -52,6 +54,15 @@ abstract class HttpProxyTrial {
 
   /** Starts the proxy, or restarts it on its data; "alpha" is Alpha Vantage in the generic form. */
   void start(String source, String... more) throws Exception {
+    Prices prices = prices(source, more);
+    ManualTime time = proxy == null ? new ManualTime() : proxy.time;
+    if (proxy != null) {
+      proxy.close();
+    }
+    proxy = new ProxyUnderTest(directory, prices, policy, hitMillis, time);
+  }
+
+  Prices prices(String source, String... more) {
     List<String> words = new ArrayList<>(List.of("--prices-ca", provider.certificate().toString()));
     words.addAll(
         source.equals("alpha")
@@ -72,15 +83,9 @@ abstract class HttpProxyTrial {
         .setOverwrittenOptionsAllowed(true)
         .parseArgs(words.toArray(String[]::new));
     String key = ImitatedProvider.KEY;
-    Prices prices =
-        options.prices(
-            directory,
-            Map.of("FINNHUB_API_KEY", key, "TWELVE_DATA_API_KEY", key, "PRICES_API_KEY", key));
-    ManualTime time = proxy == null ? new ManualTime() : proxy.time;
-    if (proxy != null) {
-      proxy.close();
-    }
-    proxy = new ProxyUnderTest(directory, prices, policy, hitMillis, time);
+    return options.prices(
+        directory,
+        Map.of("FINNHUB_API_KEY", key, "TWELVE_DATA_API_KEY", key, "PRICES_API_KEY", key));
   }
 
   static QuoteRequest refresh(String symbol) {

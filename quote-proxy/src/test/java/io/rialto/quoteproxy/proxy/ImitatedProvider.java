@@ -101,6 +101,7 @@ final class ImitatedProvider implements AutoCloseable {
     return certificate;
   }
 
+  /** For a symbol, or for a path that is no quote endpoint. */
   void answer(String symbol, Script script) {
     scripts.put(symbol, script);
   }
@@ -150,7 +151,9 @@ final class ImitatedProvider implements AutoCloseable {
                           200,
                           "{'Global Quote':{'05. price':'51.7600','07. latest trading day':'2023-11-14'}}"))
                   : reply(200, "{'Error Message':'the parameter apikey is invalid or missing'}");
-          default -> reply(404, "<h1>Not found</h1>");
+          default ->
+              scripts.getOrDefault(
+                  exchange.getRequestURI().getPath(), reply(404, "<h1>Not found</h1>"));
         };
     script.answer(exchange);
   }

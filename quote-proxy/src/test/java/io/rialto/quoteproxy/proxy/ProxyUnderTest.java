@@ -72,6 +72,10 @@ final class ProxyUnderTest implements AutoCloseable {
                 prices),
             time,
             time.ticker());
+    if (prices.http().isEmpty()) {
+      // A provider's list would be one more request than tests of prices count.
+      proxy.startDisplay();
+    }
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", proxy.endpoint().port()).usePlaintext().build();
   }
