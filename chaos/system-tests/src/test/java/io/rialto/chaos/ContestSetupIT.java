@@ -93,7 +93,10 @@ class ContestSetupIT {
     admitsTraders(started.get("invitation").asText());
     cli.ok("quote", "alice", "AAPL");
     String seed = Files.readString(seedFile());
+    FutureRanges future = new FutureRanges(cli, console, directory, "alice", "a long password");
+    future.showNothingAfterNow("AAPL");
     cli.ok("rules", "set", "--fills=latest-price");
+    future.showNothingAfterNow("AAPL");
     String invitations = cli.ok("invitations", "list");
 
     assertThat(up("--contest").words()).contains("up already");
