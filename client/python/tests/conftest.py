@@ -29,6 +29,13 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
         yield cluster
 
 
+@pytest.fixture(scope="session")
+def market(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    """The same with one node, on the market simulator."""
+    with started(tmp_path_factory.mktemp("market"), "--prices=market", "--nodes=1") as cluster:
+        yield cluster
+
+
 @pytest.fixture
 def start_node() -> Iterator[StartNode]:
     """Starts a scripted node with its steps."""

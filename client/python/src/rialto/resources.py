@@ -97,6 +97,77 @@ class LatestQuote:
 
 
 @dataclass(frozen=True)
+class Company:
+    """A symbol's name, and its newest price that is known without a fetch."""
+
+    symbol: str
+    name: str
+    """Plain text, which can come from a provider. Empty if no list knows the symbol."""
+    sector: str
+    price_cents: int | None
+    price_time_millis: int | None
+    from_path: bool
+    """The price is a point of the simulator's path, and not a quote that the log holds."""
+    previous_close_cents: int | None
+
+
+@dataclass(frozen=True)
+class CompanyList:
+    """Companies, and where their names and prices are from."""
+
+    companies: tuple[Company, ...]
+    provider: str
+    provider_list_millis: int
+    source: str
+    price_model: str
+    prices_simulated: bool | None
+    """Whether the prices are made up. None in a search, and if the node does not know the price source."""
+
+
+@dataclass(frozen=True)
+class PricePoint:
+    """A price at a time."""
+
+    time_millis: int
+    price_cents: int
+    origin: str
+    """The list of its `PriceSeries`: logged, simulated or before_start."""
+
+
+@dataclass(frozen=True)
+class PriceSeries:
+    """A symbol's prices over time. Each list is oldest first."""
+
+    symbol: str
+    name: str
+    range: str
+    from_millis: int
+    until_millis: int
+    logged: tuple[PricePoint, ...]
+    """Quotes and closing prices that the log holds."""
+    simulated: tuple[PricePoint, ...]
+    """The market simulator's path since its start."""
+    before_start: tuple[PricePoint, ...]
+    """An invented path before that start. Nobody could trade at these prices."""
+    previous_close_cents: int | None
+    source: str
+    price_model: str
+    incomplete: bool
+    """The quote proxy or the simulator did not answer, so there is only what the log holds."""
+    prices_simulated: bool | None
+    """Whether the prices are made up, the logged ones included. None if the node does not know the price source."""
+
+    def points(self, *, before_start: bool = False) -> list[PricePoint]:
+        """The logged and simulated points, and on request the invented ones, oldest first and unevenly spaced.
+
+        Of two points with the same time, it has the logged one.
+        """
+        chosen = (self.before_start if before_start else ()) + self.simulated + self.logged
+        by_time = {point.time_millis: point for point in chosen}
+        return [by_time[millis] for millis in sorted(by_time)]
+
+
+@dataclass(frozen=True)
 class Rules:
     """The cluster's settings."""
 

@@ -14,12 +14,16 @@ from ._typed_calls import TypedCalls
 from .errors import EventGapError, RejectedError, RetryError
 from .resources import (
     Action,
+    Company,
+    CompanyList,
     Event,
     Halt,
     LatestQuote,
     Order,
     Portfolio,
     Position,
+    PricePoint,
+    PriceSeries,
     PriceWarning,
     RankedAccount,
     Ranking,
@@ -121,6 +125,38 @@ class Trading:
     def latest_quote(self, symbol: str) -> LatestQuote:
         """The latest replicated price, however old. It fetches and logs nothing."""
         return _read(LatestQuote, self._query(calls.GetQuoteRequest(symbol=symbol), calls.QuoteReply))
+
+    def search_companies(self, text: str, *, limit: int = 10) -> CompanyList:
+        """Finds at most 50 companies by name or ticker, the best match first and without prices.
+
+        A node of 0.4.0 rejects this call, `companies` and `price_series` with INVALID_ARGUMENT.
+        """
+        return _companies(self._query(calls.SearchCompaniesRequest(text=text, limit=_whole(limit)), calls.CompanyList))
+
+    def companies(self, symbols: Iterable[str] | None = None) -> CompanyList:
+        """The names and prices of at most 200 symbols, or of all shipped companies by sector. It fetches no quote."""
+        if isinstance(symbols, str):
+            raise TypeError("symbols is a list of symbols, not one symbol")
+        request = calls.ListCompaniesRequest(symbols=symbols)
+        if symbols is not None and not request.symbols:
+            return _companies(calls.CompanyList())
+        return _companies(self._query(request, calls.CompanyList))
+
+    def price_series(
+        self, symbol: str, range: Literal["day", "week", "month"] = "day", *, until_millis: int = 0
+    ) -> PriceSeries:
+        """A symbol's prices over 1, 7 or 30 days, in at most 1,000 points. It fetches no quote and logs nothing.
+
+        An end of 0, or in the future, means now. `points()` of the result makes one list of the prices.
+        """
+        request = calls.GetPriceSeriesRequest(symbol=symbol, range=range, until_millis=_whole(until_millis))
+        read = self._query(request, calls.PriceSeries)
+        lists = {
+            origin: tuple(_read(PricePoint, each, origin=origin) for each in getattr(read, origin))
+            for origin in ("logged", "simulated", "before_start")
+        }
+        has_path = bool(read.simulated or read.before_start)
+        return _read(PriceSeries, read, prices_simulated=_are_simulated(read, has_path), **lists)
 
     def rules(self) -> Rules:
         """The cluster's settings."""
@@ -331,6 +367,19 @@ def _read(resource: type[T], message: Any, **others: Any) -> T:
         for name, field in message.DESCRIPTOR.fields_by_name.items()
     }
     return resource(**fields | others)
+
+
+def _companies(read: calls.CompanyList) -> CompanyList:
+    companies = tuple(_read(Company, each) for each in read.companies)
+    has_path = any(each.from_path for each in companies)
+    return _read(CompanyList, read, companies=companies, prices_simulated=_are_simulated(read, has_path))
+
+
+def _are_simulated(read: calls.CompanyList | calls.PriceSeries, has_path: bool) -> bool | None:
+    """The legacy quote server makes its prices up, as its simulator does."""
+    if has_path or read.price_model:
+        return True
+    return read.source in ("simulated", "quote-server") if read.source else None
 
 
 def _portfolio(read: calls.Portfolio) -> Portfolio:
