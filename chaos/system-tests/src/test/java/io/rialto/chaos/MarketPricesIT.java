@@ -59,6 +59,7 @@ class MarketPricesIT {
     assertThat(restart("--prices=market").exitCode()).isZero();
     assertPrices(MARKET, "0.0");
     String seed = Files.readString(seedFile());
+    cli.ok("transfers", "deposit", "alice", "5000");
     cli.ok("quote", "alice", "DIS");
     assertThat(cli.ok("price", "DIS", "--json")).contains("simulated");
     String backup = checkout.path("backup").toString();

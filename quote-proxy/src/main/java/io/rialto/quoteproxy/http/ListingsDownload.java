@@ -53,9 +53,8 @@ final class ListingsDownload {
     InputStream body = reply.body();
     // The client's timeout ends with the headers, and closing the stream ends a blocked read.
     CompletableFuture<Void> done = new CompletableFuture<>();
-    var unused =
-        done.orTimeout(Limits.LISTINGS_MILLIS_MAX, TimeUnit.MILLISECONDS)
-            .whenComplete((nothing, late) -> close(body));
+    done.orTimeout(Limits.LISTINGS_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .whenComplete((nothing, late) -> close(body));
     try {
       if (reply.statusCode() != HttpURLConnection.HTTP_OK) {
         throw new ListingsException("the reply has status " + reply.statusCode());

@@ -26,8 +26,7 @@ final class ProviderDisplay implements Display {
 
   @Override
   public void start() {
-    var unused =
-        fetcher.scheduleWithFixedDelay(source.listings()::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    fetcher.scheduleWithFixedDelay(source.listings()::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override

@@ -115,19 +115,18 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
     }
     // With a handler, a reply to a caller that has left is dropped instead of thrown.
     ((ServerCallStreamObserver<PastPricesReply>) observer).setOnCancelHandler(() -> {});
-    var unused =
-        figures
-            .display()
-            .pastPrices(queries, waitMillis())
-            .whenComplete(
-                (reply, failure) -> {
-                  if (failure == null) {
-                    observer.onNext(reply);
-                    observer.onCompleted();
-                  } else {
-                    observer.onError(Status.fromThrowable(failure).asRuntimeException());
-                  }
-                });
+    figures
+        .display()
+        .pastPrices(queries, waitMillis())
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null) {
+                observer.onNext(reply);
+                observer.onCompleted();
+              } else {
+                observer.onError(Status.fromThrowable(failure).asRuntimeException());
+              }
+            });
   }
 
   private static PathQuery query(PathRequest path) {

@@ -65,7 +65,7 @@ final class SimulatorPaths implements Display {
       LOG.debug("the simulator does not tell its price model", e);
       pauseMillis = model.isEmpty() ? MODEL_RETRY_MILLIS : pauseMillis;
     }
-    var unused = modelWatch.schedule(this::lookAtModel, pauseMillis, TimeUnit.MILLISECONDS);
+    modelWatch.schedule(this::lookAtModel, pauseMillis, TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -60,10 +60,11 @@ final class PathDesk implements AutoCloseable {
       throws IOException {
     List<PathQuery> queries = new ArrayList<>();
     try {
-      String line;
-      while (!(line = caller.readLine(Limits.SIMULATOR_REQUEST_BYTES_MAX)).isEmpty()) {
+      String line = caller.readLine(Limits.SIMULATOR_REQUEST_BYTES_MAX);
+      while (!line.isEmpty()) {
         queries.add(PathQuery.parse(line));
         PathQuery.requireFewEnough(queries);
+        line = caller.readLine(Limits.SIMULATOR_REQUEST_BYTES_MAX);
       }
     } catch (IllegalArgumentException e) {
       return PathProtocol.COMPLAINT + e.getMessage();

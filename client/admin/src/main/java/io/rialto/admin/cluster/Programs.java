@@ -91,16 +91,16 @@ public final class Programs {
     return LOOPBACK + ":" + port;
   }
 
-  List<String> simulator(ClusterFile cluster, ProcessLedger ledger) {
+  List<String> simulator(ClusterFile cluster, ProcessLedger ledger) throws ClusterException {
     List<String> command = java.serviceCommand(proxyJar);
     command.addAll(simulatorWords(cluster, ledger.seed(), ledger.delayScale()));
     Contest contest = new Contest(cluster);
-    MarketPrices market = new MarketPrices(cluster);
     if (contest.exists()) {
       command.remove("--controllable");
       command.addAll(List.of("--contest-seed", contest.seedFile().toString()));
-    } else if (market.areChosen()) {
-      command.addAll(List.of("--contest-seed", market.seedFile().toString(), "--no-contest"));
+    } else if (PriceSettings.of(cluster).isMarket()) {
+      Path seed = new MarketPrices(cluster).seedFile();
+      command.addAll(List.of("--contest-seed", seed.toString(), "--no-contest"));
     }
     return command;
   }
