@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
+import java.util.Locale;
 
 /** The console's trading screen, as a trader handles it. */
 record TradingScreen(Page page) {
@@ -39,7 +40,10 @@ record TradingScreen(Page page) {
           .getByRole(AriaRole.RADIO, new Locator.GetByRoleOptions().setName(choice).setExact(true))
           .check();
     }
-    ticket().locator("[name=symbol]").fill(symbol);
+    Locator field = ticket().locator("[name=symbol]");
+    field.fill(symbol);
+    field.press("ArrowDown");
+    ticket().locator("[data-symbol='" + symbol.toUpperCase(Locale.ROOT) + "']").click();
     ticket().locator("[name=quantity]").fill(quantity);
   }
 

@@ -40,7 +40,7 @@ class TradingScreenIT {
     chromium = Chromium.start();
     checkout = LinkedCheckout.make();
     cli = new InProcessCli(checkout);
-    String said = checkout.ok("rialto", "cluster", "up", "--delay-scale", "0").strip();
+    String said = checkout.ok("rialto", "cluster", "up", "--prices", "market").strip();
     address = said.substring(said.lastIndexOf("http"));
   }
 
@@ -131,8 +131,8 @@ class TradingScreenIT {
   @Test
   void anOrderThatEndedElsewhereCannotBeConfirmedAndIsNotCalledExpired() {
     TradingScreen screen = funded("els");
-    cli.ok("buy", "els", "DIS", "--shares", "1");
-    button(screen.openOrders(), "Review buy of 1 DIS").click();
+    cli.ok("buy", "els", "ELS", "--shares", "1");
+    button(screen.openOrders(), "Review buy of 1 ELS").click();
 
     cli.ok("commit-buy", "els");
 
@@ -253,6 +253,47 @@ class TradingScreenIT {
           .doesNotContain("<quoteServer>");
       assertThat(client.priceHistory("pam")).isNotEmpty();
     }
+  }
+
+  @Test
+  void disneyIsFoundByNameAndLookingAroundFetchesAndRecordsNothing() {
+    TradingScreen screen = funded("dana");
+    Page page = screen.page();
+    List<String> sent = new ArrayList<>();
+    page.onRequest(request -> sent.add(String.valueOf(request.postData())));
+    String before = page.request().get(address + "audit-log.xml").text();
+
+    page.getByLabel("Company or symbol to add").fill("coca cola");
+    page.locator(".watchlist [data-symbol=KO]").click();
+    page.click("nav [href='#market']");
+    assertThat(page.locator(".companies a[href='#market/XOM']"))
+        .containsText(Pattern.compile("\\d%"));
+    sent.removeIf(request -> request.contains("GetPortfolio"));
+    page.getByLabel("Search companies").fill("disny");
+    page.click("[data-symbol=DIS]");
+    button(page.locator(".company"), "Month").click();
+    assertThat(page.locator(".company")).containsText("in 30 days");
+    assertThat(page.locator(".company .legend")).containsText("Invented");
+    assertThat(page.locator(".about")).containsText("Simulated prices");
+    assertThat(sent).noneMatch(request -> request.contains("GetPortfolio"));
+    button(page.locator(".company"), "Buy").click();
+    assertThat(page.locator(".price-chart")).containsText("in 30 days");
+
+    assertThat(sent).noneMatch(request -> request.contains("QUOTE"));
+    String after = page.request().get(address + "audit-log.xml").text();
+    // Other tests' orders and holdings may still be priced.
+    assertThat(after.replaceAll("(?s)<quoteServer>.*?</quoteServer>\\s*", ""))
+        .isEqualTo(before.replaceAll("(?s)<quoteServer>.*?</quoteServer>\\s*", ""));
+    for (String symbol : List.of("KO", "XOM", "AAPL")) {
+      assertThat(after).doesNotContain("<stockSymbol>" + symbol + "<");
+    }
+    assertThat(after).doesNotContain("<stockSymbol>DIS<");
+
+    screen.ticket().locator("[name=quantity]").fill("3");
+    screen.review();
+    assertThat(page.locator(".review")).containsText("Disney");
+    screen.confirm();
+    assertThat(page.locator(".holdings tbody th")).containsText("Disney");
   }
 
   @Test

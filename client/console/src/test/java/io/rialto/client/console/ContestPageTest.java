@@ -134,6 +134,9 @@ class ContestPageTest {
   }
 
   private CompletableFuture<QueryReply> answer(QueryRequest query) {
+    if (ScriptedMarket.isFor(query)) {
+      return CompletableFuture.completedFuture(ScriptedMarket.unknown(query));
+    }
     String method = query.getCall().getType().replaceAll(".*\\.|Request", "");
     boolean isFinal =
         method.equals("GetRanking")

@@ -23,7 +23,6 @@ import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
-import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -96,7 +95,9 @@ class TradePageTest {
     node.queries =
         query ->
             CompletableFuture.completedFuture(
-                QueryReply.newBuilder().setBody(answer(query.toString()).toByteString()).build());
+                ScriptedMarket.isFor(query)
+                    ? ScriptedMarket.unknown(query)
+                    : ScriptedMarket.reply(answer(query.toString())));
     server =
         new ConsoleServer(
             ClientOptions.of(List.of(node.endpoint())),

@@ -14,6 +14,7 @@ record PriceView(PriceHealth health) {
   void put(ObjectNode json) {
     HttpSourceStatus source = health.getHttpSource();
     json.put("source", health.getSourceName())
+        .put("model", health.getPriceModel())
         .put("proxyAnswers", !health.getProxySilent())
         .put("keyRejected", source.getKeyRejected())
         .put("pausedMillis", source.getPausedMillis())

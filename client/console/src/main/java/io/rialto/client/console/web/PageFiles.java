@@ -33,6 +33,13 @@ public final class PageFiles {
           "cluster.js",
           "commands.js",
           "console.js",
+          "companies.js",
+          "company.js",
+          "company-search.js",
+          "market.js",
+          "plot.js",
+          "screen.js",
+          "series-chart.js",
           "dialog.js",
           "estimate.js",
           "figures.js",
@@ -87,6 +94,7 @@ public final class PageFiles {
     put("/admin.css", STYLE, "page/admin.css");
     put("/console.css", STYLE, "page/console.css");
     put("/contest.css", STYLE, "page/contest.css");
+    put("/market.css", STYLE, "page/market.css");
     put("/trade.css", STYLE, "page/trade.css");
     put("/trade-layout.css", STYLE, "page/trade-layout.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");

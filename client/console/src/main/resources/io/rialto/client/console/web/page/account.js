@@ -34,7 +34,9 @@ export function open(person) {
   unfollow();
   unfollow = () => {};
   refusals = 0;
-  change({ person, said: { ...state.said, add: "", quote: "" }, refusal: userFault(person), ...blank("") });
+  // An order that was begun in the Market waits for its account.
+  const ticket = state.person === "" ? state.ticket : NEW_TICKET;
+  change({ person, said: { ...state.said, add: "", quote: "" }, refusal: userFault(person), ...blank(""), ticket });
   if (person !== "" && state.refusal === "") listen();
 }
 

@@ -21,14 +21,15 @@ export const hasTypedCalls = () => state.frames.some(({ storageFormat }) => stor
 export const isBeforeTypedCalls = () => !hasTypedCalls() && state.frames.some(({ nodes }) => nodes.some((node) => node.answers));
 
 /**
- * A linearizable read.
+ * A read, which is linearizable unless it asks for less.
  *
  * @param {string} method
  * @param {object} request
+ * @param {"stale"} [consistency]
  * @returns {Promise<any>} the reply; fails with Refused, whose cause is the reason, or with another error if asking again may help
  */
-export async function query(method, request = {}) {
-  const { kind, name, detail, message, reply } = await ask("method", { method, request });
+export async function query(method, request = {}, consistency = undefined) {
+  const { kind, name, detail, message, reply } = await ask("method", { method, request, consistency });
   if (kind === "done") return reply;
   throw kind === "rejected" ? new Refused(message.replace(/^[A-Z_]+: /u, ""), { cause: detail ?? name }) : new Error(message);
 }
@@ -93,7 +94,7 @@ export function polled(key, everyMillis, load, version = "") {
   return poll;
 }
 
-const mayQuery = () => hasTypedCalls() && state.who !== null && (!state.who.isClosed || state.who.user !== "");
+export const mayQuery = () => hasTypedCalls() && state.who !== null && (!state.who.isClosed || state.who.user !== "");
 
 const pollRules = () => polled("rules", SETTINGS_MILLIS, () => query("GetRules"));
 

@@ -34,9 +34,24 @@ function heard(news, isFirst) {
   });
 }
 
+/**
+ * The Market's addresses name no account, so the browser's tab keeps the last one for a reload.
+ *
+ * @param {string} named by the address
+ * @param {boolean} isRecalled
+ */
+function lastPerson(named, isRecalled) {
+  try {
+    if (named !== "") sessionStorage.setItem("person", named);
+    return isRecalled ? (sessionStorage.getItem("person") ?? "") : named;
+  } catch {
+    return named;
+  }
+}
+
 function choose() {
   const [view] = location.hash.slice(1).split("/");
-  const person = personInAddress();
+  const person = lastPerson(personInAddress(), view === "market" && state.person === "");
   change({ view });
   if (person !== "" && person !== state.person && (!state.who?.isClosed || seesAllAccounts())) open(person);
 }

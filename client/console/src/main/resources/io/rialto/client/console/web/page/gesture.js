@@ -28,7 +28,7 @@ const topOf = (element) => (element instanceof HTMLElement ? element.offsetTop +
 
 /** Rows are measured, because a banner or another table moves them too. The keyboard needs no pause: focus moves with its row. */
 function pauseMovedRows() {
-  const rows = [...document.querySelectorAll(":is(tbody tr, li):has(button)")].map((row) => ({ row, top: topOf(row) }));
+  const rows = [...document.querySelectorAll(":is(tbody tr, li):has(button), [role=option]")].map((row) => ({ row, top: topOf(row) }));
   for (const { row, top } of rows) {
     if (Math.abs(top - (tops.get(row) ?? Infinity)) >= MOVE_PIXELS_MIN) pause(row);
     tops.set(row, top);

@@ -27,7 +27,7 @@ export const isAnonymous = () => state.who?.isClosed === true && state.who.user 
 export const invitationInAddress = () => /^#join=([\w-]+)/u.exec(location.hash)?.[1] ?? "";
 
 /** Whose account the page's address names; empty for nobody's. */
-export const personInAddress = () => decodeURIComponent(location.hash.split("/")[1] ?? "");
+export const personInAddress = () => (location.hash.startsWith("#market") ? "" : decodeURIComponent(location.hash.split("/")[1] ?? ""));
 
 /** Asks who the browser's log-in is, again until a node tells. */
 export async function learnWho() {

@@ -3,12 +3,14 @@ import { html } from "./lit-html.js";
 import { mayTrade, pendingOf, secondsLeft, standingOf } from "./account.js";
 import { money } from "./amounts.js";
 import { call } from "./calls.js";
+import { companyName } from "./companies.js";
 import { hasClosed } from "./contest.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
 import { orderStatus, pendingEnd } from "./order-status.js";
 import { forget, isSending, outcomes, send } from "./orders.js";
 import { placedOrders } from "./portfolio.js";
+import { simulatedTag } from "./price-source.js";
 import { dollars, moment } from "./profit.js";
 import { ending, isAddressable, showReview } from "./review.js";
 import { state } from "./state.js";
@@ -102,7 +104,7 @@ export function cancelButton({ key, name, cancel }) {
 
 /** @param {OpenOrder} order */
 const row = (order) => [
-  html`<span class=${order.side.toLowerCase()}>${order.side === "BUY" ? "Buy" : "Sell"}</span> ${order.size}`,
+  html`<span class=${order.side.toLowerCase()}>${order.side === "BUY" ? "Buy" : "Sell"}</span> ${order.size} ${companyName(order.symbol)}`,
   html`${order.terms} <small>${order.note}</small>`,
   order.status,
   html`${order.review} ${cancelButton(order)}`,
@@ -110,9 +112,10 @@ const row = (order) => [
 
 export function openOrders() {
   const { value, fault } = placedOrders();
+  const orders = allOpenOrders();
   return html`<section class="panel open-orders" aria-labelledby="open-orders">
-    <h2 id="open-orders">Open orders ${fault ? html`<small class="old">not current: ${fault}</small>` : ""}</h2>
-    ${table(["Order", "Type", "Status", "#Action"], allOpenOrders(), ({ key }) => key, row, value ? "No open orders." : "Reading the orders…")}
+    <h2 id="open-orders">Open orders ${fault ? html`<small class="old">not current: ${fault}</small>` : ""} ${orders.length > 0 ? simulatedTag() : ""}</h2>
+    ${table(["Order", "Type", "Status", "#Action"], orders, ({ key }) => key, row, value ? "No open orders." : "Reading the orders…")}
     ${value?.some(pendingEnd)
       ? html`<p class="note">Prices arrive late. Until a cancel or expiry is final, a price from before it can still fill the order.</p>`
       : ""}

@@ -73,7 +73,7 @@ function explanation({ type, side, limit }) {
 
 /** @param {OrderReview} review */
 export function orderReview(review) {
-  const { side, symbol, shares, type, limit, expiresMillis } = review;
+  const { symbol, shares, type, limit, expiresMillis } = review;
   const price = cents(limit || (quoteOf(symbol)?.price ?? "0"));
   const total = BigInt(shares) * BigInt(price);
   const reserve = reserveOf(review, total);
@@ -89,7 +89,7 @@ export function orderReview(review) {
     close(review, false);
   };
   return panel(
-    side,
+    review,
     `${whole(shares)} ${symbol}`,
     lines,
     html`<p class="note">${explanation(review)} ${reserve > total ? `It reserves ${dollars(reserve)}, and is rejected if it would cost more.` : ""}</p>

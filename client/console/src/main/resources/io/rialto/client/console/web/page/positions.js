@@ -3,9 +3,11 @@ import { html } from "./lit-html.js";
 import { mayTrade } from "./account.js";
 import { cents, money } from "./amounts.js";
 import { rules } from "./calls.js";
+import { companyName } from "./companies.js";
 import { hasClosed, isContest } from "./contest.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
+import { simulatedTag } from "./price-source.js";
 import { haltTag, isMarketClosed, priceTime } from "./prices.js";
 import { OLD_PRICE_MILLIS, amountOf, divided, dollars, percentOf, signed } from "./profit.js";
 import { shownPortfolio } from "./standings.js";
@@ -51,7 +53,7 @@ function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCent
   const isDatedAbove = isFinal || (isMarketClosed(symbol, pricedAt) && pricedAt - Number(value?.priceTimeMillis) < OLD_PRICE_MILLIS);
   const sell = () => showTicket({ ...NEW_TICKET, side: "SELL", symbol, quantity: String(available || shares) });
   return [
-    hasClosed() ? symbol : html`${symbolButton(symbol)} ${haltTag(symbol)}`,
+    html`${hasClosed() ? symbol : html`${symbolButton(symbol)} ${haltTag(symbol)}`} ${companyName(symbol)}`,
     html`${whole(Number(shares))}${inOrders > 0 ? html`<small>${whole(inOrders)} in orders</small>` : ""}`,
     amountOf(costCents === undefined ? undefined : divided(BigInt(costCents), BigInt(shares))),
     html`${amountOf(priceCents)}${priceCents && !isDatedAbove ? html`<small>${priceTime(symbol, pricedAt)}</small>` : ""}`,
@@ -76,7 +78,7 @@ export function positions() {
       priceTimeMillis: 0,
     }));
   return html`<section class="panel holdings" aria-labelledby="positions">
-    <h2 id="positions">${isFinal && !lacksPositions ? "Final positions" : "Positions"} ${fault ? html`<small class="old">not current: ${fault}</small>` : ""}</h2>
+    <h2 id="positions">${isFinal && !lacksPositions ? "Final positions" : "Positions"} ${fault ? html`<small class="old">not current: ${fault}</small>` : ""} ${held.length > 0 ? simulatedTag() : ""}</h2>
     ${table(
       columns,
       held,

@@ -20,6 +20,7 @@ const REQUEST_CENTS = 5;
 
 /** Prices stay on the page during an outage, so their source does too. */
 let lastSource = "";
+let lastModel = "";
 
 function source() {
   lastSource = state.frames.at(-1)?.prices?.source || lastSource;
@@ -30,6 +31,24 @@ export function sourceName() {
   if (source() === "") return "Price source unknown";
   return lastSource === "simulated" ? "Simulated prices" : `Prices: ${source()}`;
 }
+
+/** @returns {string} PriceHealth.price_model */
+function model() {
+  const prices = state.frames.at(-1)?.prices;
+  if (prices?.source) lastModel = prices.model ?? "";
+  return lastModel;
+}
+
+export const isMarketModel = () => model() === "market";
+
+/** @returns {string} empty for any other source */
+export const legacyNote = () =>
+  model() === "legacy"
+    ? "These prices imitate the legacy quote server, and jump by about a third each minute. A cluster from “./rialto cluster up --prices market” has calm ones."
+    : "";
+
+/** For wherever a price stands beside a company's name. The legacy quote server makes its prices up too. */
+export const simulatedTag = () => (source() !== "" && ["simulated", "quote-server"].includes(lastSource) ? html`<span class="simulated">Simulated prices</span>` : "");
 
 /** @param {Frame} frame @returns {string} empty if there is none */
 function problem({ prices, hasPrices }) {
@@ -50,7 +69,7 @@ export function priceSource(frame) {
   const fault = problem(frame);
   const status = fault ? html`<span class="fault">${fault}</span>` : "OK";
   // Without a login the rules are unknown, and may be a contest's.
-  const hasCost = !frame.hasRealPrices && !isContest() && (!hasTypedCalls() || rules() !== null);
+  const hasCost = !frame.hasRealPrices && !isMarketModel() && !isContest() && (!hasTypedCalls() || rules() !== null);
   const cost = ((service.pricesFetched * REQUEST_CENTS) / 100).toFixed(2);
   return html`<section class="panel price-source" aria-labelledby="price-source">
     <h2 id="price-source">Prices</h2>
@@ -61,5 +80,6 @@ export function priceSource(frame) {
       ${hasCost && service.pricesFetched > 0 ? html`<div><dt>Cost at ${REQUEST_CENTS} cents each</dt><dd>${cost}</dd></div>` : ""}
       ${budget("Budget left this minute", prices?.minuteLeft, prices?.perMinute)} ${budget("Budget left today", prices?.dayLeft, prices?.perDay)}
     </dl>
+    ${legacyNote() && html`<p class="note">${legacyNote()}</p>`}
   </section>`;
 }

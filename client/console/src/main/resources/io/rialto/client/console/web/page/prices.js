@@ -1,7 +1,9 @@
 // What is known of a symbol's price: its past, and why it cannot fill an order.
 import { html } from "./lit-html.js";
 import { keepQuote, logTime } from "./account.js";
+import { cents } from "./amounts.js";
 import { halts, hasTypedCalls, polled, query, rules } from "./calls.js";
+import { shownPrice } from "./companies.js";
 import { Refused, ask } from "./link.js";
 import { send } from "./orders.js";
 import { DAY_MILLIS, OLD_PRICE_MILLIS, priceAge, recentMoment } from "./profit.js";
@@ -43,6 +45,12 @@ export function unusableReason(symbol) {
       throw failure;
     });
   return polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`).value?.unusableReason ?? "";
+}
+
+/** The last quote, or else the Market's price if that is newer. @param {string} symbol @returns {import("./companies.js").ShownPrice | undefined} */
+export function newestPrice(symbol) {
+  const [quote, shown] = [quoteOf(symbol), shownPrice(symbol)];
+  return quote && quote.fetchedAt >= (shown?.time ?? 0) ? { cents: cents(quote.price), time: quote.time, previousCents: shown?.previousCents } : shown;
 }
 
 /** Whether the source still gave this price long after its time. @param {string} symbol @param {number} millis the price's time */

@@ -2,6 +2,7 @@
 import { html } from "./lit-html.js";
 import { hasOrderTerms, logTime, pendingOf, secondsLeft } from "./account.js";
 import { cents, money } from "./amounts.js";
+import { companyOf, hasCompanies } from "./companies.js";
 import { replacementFault, warnings } from "./estimate.js";
 import { whole } from "./figures.js";
 import { action, settle } from "./gesture.js";
@@ -108,7 +109,7 @@ function market(review) {
     ? "This order is no longer pending. Activity shows whether it was filled or has expired."
     : `This price holds for ${left} s, but a newer order on this side has to end first.`;
   return panel(
-    side,
+    review,
     `${whole(pending.shares)} ${pending.symbol}`,
     [priceLine(pending.symbol), ["Locked price", money(pending.price)], ["Total", money(pending.amount)]],
     html`<p class="countdown">${isOff && isKnown && !isSending("ticket") ? why : `This price holds for ${left} s.`}</p>
@@ -127,7 +128,7 @@ function limitOrder(review) {
   // Another tab may have armed an order since Review. One that is armed while sending is this one.
   const fault = isSending("ticket") ? "" : replacementFault(ticket);
   return panel(
-    side,
+    review,
     shares ? `${whole(shares)} ${symbol}` : `${symbol} for ${money(size.amount)}`,
     [priceLine(symbol), ["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
     fault ? html`<p class="fault">${fault}</p>` : [oldPriceWarning(symbol), ...warnings(ticket, cents(limit))].map(caution),
@@ -135,18 +136,26 @@ function limitOrder(review) {
   );
 }
 
+/** @param {string} symbol */
+function companyLine(symbol) {
+  const name = companyOf(symbol)?.name;
+  if (name) return html`<p class="company-name">${name}</p>`;
+  return hasCompanies() ? html`<p class="company-name faint">${name === "" ? "No list of companies has this symbol." : "The company’s name is not known yet."}</p>` : "";
+}
+
 /**
- * @param {string} side
+ * @param {Review} review
  * @param {string} what
  * @param {unknown[][]} lines
  * @param {unknown} notes
  * @param {{ isOff: boolean, act: () => unknown, drop: () => unknown, dropText: string }} buttons
  */
-export function panel(side, what, lines, notes, { isOff, act, drop, dropText }) {
+export function panel({ side, symbol }, what, lines, notes, { isOff, act, drop, dropText }) {
   const isBusy = isSending("ticket");
   const kind = side.toLowerCase();
   return html`<div class="review">
     <h3 id="review" class=${kind} tabindex="-1">${side === "BUY" ? "Buy" : "Sell"} ${what}</h3>
+    ${companyLine(symbol)}
     <dl class="lines">${lines.map(([name, text]) => html`<div><dt>${name}</dt><dd>${text}</dd></div>`)}</dl>
     ${notes}
     <div class="buttons">

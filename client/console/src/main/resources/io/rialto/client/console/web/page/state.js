@@ -10,7 +10,7 @@
  *   problems: { cause: string, detail: string }[], host: Host }} Node
  * @typedef {{ id: string, name: string, answers: boolean, heardMillis: number, host: Host }} Machine
  * @typedef {{ timeMillis: number, text: string }} Happening
- * @typedef {{ source: string, proxyAnswers: boolean, keyRejected: boolean, pausedMillis: number, perMinute: number | null,
+ * @typedef {{ source: string, model?: string, proxyAnswers: boolean, keyRejected: boolean, pausedMillis: number, perMinute: number | null,
  *   minuteLeft: number | null, perDay: number | null, dayLeft: number | null, uncheckedReason: string,
  *   uncheckedText: string, valuationsWaiting: boolean }} PriceHealth
  * @typedef {{ timeMillis: number, nodes: Node[], storageFormat: number, symbols: string, hasPrices: boolean,
@@ -35,7 +35,8 @@
  *   pendingBuys: Pending[], pendingSells: Pending[], buyTriggers: Standing[], sellTriggers: Standing[],
  *   transactions: Transaction[] }} Account
  * @typedef {{ price: string, time: number, fetchedAt: number, sourceTime: number }} Quote
- * @typedef {{ side: string, type: string, unit: string, symbol: string, quantity: string, limit: string, expiry: string }} Ticket
+ * @typedef {{ side: string, type: string, unit: string, symbol: string, quantity: string, limit: string, expiry: string,
+ *   chosen?: string }} Ticket chosen is the symbol that the user has picked, and not only typed
  * @typedef {{ requestId: string, side: string, symbol: string, pending: Pending, logIndex: number }} MarketReview
  * @typedef {{ requestId: string, side: string, symbol: string, size: Record<string, string>, limit: string,
  *   total: string }} LimitReview
@@ -84,6 +85,10 @@ export const state = {
   ticket: NEW_TICKET,
   /** The part of Trade that a narrow screen shows. */
   section: "portfolio",
+  /** Of price charts. */
+  range: "day",
+  /** The one that the Market lists; empty for all. */
+  sector: "",
   /** The order that awaits Confirm. @type {Review | null} */
   review: null,
   /** Whether a click now may be the second half of a double click. */

@@ -3,8 +3,10 @@ import { html } from "./lit-html.js";
 import { mayBreak, operations } from "./break.js";
 import { awaitsRules, hasTypedCalls } from "./calls.js";
 import { cluster } from "./cluster.js";
+import { hasCompanies } from "./companies.js";
 import { hasClosed, isContest } from "./contest.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
+import { market } from "./market.js";
 import { ranking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
 import { seesRanking } from "./standings.js";
@@ -29,6 +31,7 @@ const accountTab = () =>
 export const tabs = () =>
   [
     { ...accountTab(), isOffered: true },
+    { view: "market", name: "Market", show: market, isOffered: !hasClosed() && hasCompanies() },
     { view: "ranking", name: "Ranking", show: ranking, isOffered: seesRanking() },
     { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
     { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
@@ -45,6 +48,7 @@ export function currentView() {
   if (asked) return asked;
   if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
   if (isAnonymous()) return { view: "trade", show: logIn };
+  if (view === "market" && !hasClosed()) return { view, show: market };
   if (who?.isClosed && view === "password") return { view, show: changePassword };
   if (isTrader()) return hasClosed() && seesRanking() ? { view: "ranking", show: ranking } : accountTab();
   if (isAdministrator() && isContest()) return { view: "ranking", show: ranking };

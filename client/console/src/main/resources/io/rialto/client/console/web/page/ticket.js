@@ -4,6 +4,8 @@ import { repeat } from "./directives/repeat.js";
 import { hasOrderTerms, logTime } from "./account.js";
 import { money, moneyOfCents } from "./amounts.js";
 import { hasTypedCalls } from "./calls.js";
+import { hasCompanies, remembered } from "./companies.js";
+import { CompanySearch } from "./company-search.js";
 import { hasOpened } from "./contest.js";
 import { estimate, isInShares, sellable } from "./estimate.js";
 import { whole } from "./figures.js";
@@ -11,8 +13,8 @@ import { once, submit } from "./gesture.js";
 import { allOpenOrders, cancelButton } from "./open-orders.js";
 import { forget, isSending, outcome, send } from "./orders.js";
 import { orderReview, unsettledOrder } from "./place-order.js";
-import { fetchQuote, isDropped, isNextPrice } from "./prices.js";
-import { DAY_MILLIS } from "./profit.js";
+import { fetchQuote, isDropped, isNextPrice, newestPrice } from "./prices.js";
+import { DAY_MILLIS, dollars } from "./profit.js";
 import { reviewPanel, showReview } from "./review.js";
 import { change, state } from "./state.js";
 import { heldSpelling, quoteOf, typedSymbol } from "./stocks.js";
@@ -32,6 +34,23 @@ const EXPIRIES = {
 
 /** @param {Partial<Ticket>} news */
 const fillTicket = (news) => change({ ticket: { ...state.ticket, ...news } });
+
+const search = new CompanySearch("ticket-symbol", (symbol, isPicked) => {
+  fillTicket({ symbol, chosen: isPicked ? symbol : state.ticket.chosen });
+  const form = document.forms.namedItem("ticket");
+  if (!isPicked && state.ticket.quantity !== "") form?.requestSubmit();
+  else form?.quantity.focus();
+});
+
+/** Whether the symbol needs no search: the user has picked it, or sells shares of it. @param {Ticket} ticket */
+const isChosen = ({ symbol, chosen, side }) =>
+  symbol === chosen || (side === "SELL" && (state.account?.holdings ?? []).some((held) => held.symbol === heldSpelling(symbol)));
+
+/** @returns {string} the ticket's symbol; empty while it may be a name, or the beginning of one */
+export function settledSymbol() {
+  const { symbol } = state.ticket;
+  return !search.isOpen && (isChosen(state.ticket) || remembered(symbol)?.name || quoteOf(symbol)) ? symbol : "";
+}
 
 /** @param {Event} event */
 function edited(event) {
@@ -61,12 +80,25 @@ const choice = (name, legend, options) =>
     )}
   </fieldset>`;
 
-/** @param {"symbol" | "quantity" | "limit"} name @param {string} label */
+/** @param {"quantity" | "limit"} name @param {string} label */
 const field = (name, label) =>
   html`<label class="field">${label}
-    <input name=${name} .value=${state.ticket[name]} autocomplete="off" autocapitalize="characters" spellcheck="false"
-      inputmode=${name === "symbol" ? "text" : "decimal"} required>
+    <input name=${name} .value=${state.ticket[name]} autocomplete="off" spellcheck="false" inputmode="decimal" required>
   </label>`;
+
+function symbolField() {
+  const label = hasCompanies() ? "Company or symbol" : "Symbol";
+  return html`<div class="field">
+    <p class="symbol-label"><label for="ticket-symbol">${label}</label> <span class="name">${remembered(settledSymbol())?.name}</span></p>
+    ${search.field(label, hasCompanies() ? "Such as Coca-Cola or KO" : "")}
+  </div>`;
+}
+
+/** Before the first quote, the chart's price gives an idea. @param {number | null} shares */
+function roughTotal(shares) {
+  const price = state.ticket.type === "market" ? newestPrice(settledSymbol()) : undefined;
+  return price && shares !== null ? `about ${dollars(BigInt(shares) * BigInt(price.cents))}` : "–";
+}
 
 /** @param {Ticket} order */
 function priceFields({ type, side, expiry }) {
@@ -89,14 +121,16 @@ function holders({ symbol }) {
 
 /** @param {Ticket} order */
 function form(order) {
-  const { fault, shares, total, basis, warnings } = estimate(order);
+  search.hold(order.symbol);
+  // A name is no faulty symbol: Review asks which company it means.
+  const { fault, shares, total, basis, warnings } = estimate(search.mayBeName && !isChosen(order) ? { ...order, symbol: "" } : order);
   const isOff = fault !== "" || isSending("ticket");
   const all = order.side === "SELL" && hasOrderTerms() ? sellable(order) : 0;
   const count = shares === null || isInShares(order) ? "" : `${whole(shares)} ${shares === 1 ? "share" : "shares"} `;
   return html`<form name="ticket" @input=${edited} @submit=${once(review, isOff)}>
     ${choice("side", "Side", [["BUY", "Buy"], ["SELL", "Sell"]])}
     ${choice("type", "Order type", [["market", "Market"], ["limit", "Limit"], ...(hasTypedCalls() ? [["stop", "Stop"]] : [])])}
-    ${field("symbol", "Symbol")}
+    ${symbolField()}
     <div class="pair">
       ${field("quantity", isInShares(order) ? "Shares" : "Amount in USD")}
       ${hasOrderTerms() ? choice("unit", "Quantity in", [["shares", "Shares"], ["amount", "USD"]]) : ""}
@@ -111,7 +145,7 @@ function form(order) {
       ${order.side === "BUY" ? html`<div><dt>Buying power</dt><dd>${money(state.account?.available ?? "0")}</dd></div>` : ""}
       <div>
         <dt>Estimated total<small>${count}${basis}</small></dt>
-        <dd id="estimate">${total === null ? "–" : moneyOfCents(total)}</dd>
+        <dd id="estimate">${total === null ? roughTotal(shares) : moneyOfCents(total)}</dd>
       </div>
     </dl>
     <div aria-live="polite">
@@ -127,6 +161,9 @@ function form(order) {
 async function review() {
   const { person, ticket: order } = state;
   const { side, symbol, type } = order;
+  if (!isChosen(order) && !(await search.accepts())) return;
+  // The form may have changed while the search was awaited.
+  if (state.ticket !== order || state.review !== null || isSending("ticket")) return;
   const typed = estimate(order);
   if (typed.fault !== "" || !typed.isComplete) return;
   if (type === "market" && !hasTypedCalls()) {

@@ -6,6 +6,7 @@ import { activity, latestFills, news } from "./activity.js";
 import { allCommands } from "./all-commands.js";
 import { cents, money, parseAmount } from "./amounts.js";
 import { isBeforeTypedCalls, rules } from "./calls.js";
+import { hasCompanies, remembered } from "./companies.js";
 import { hasClosed, hasOpened, isContest } from "./contest.js";
 import { once, submit } from "./gesture.js";
 import { ask } from "./link.js";
@@ -26,7 +27,13 @@ export function trade() {
   const { who } = state;
   if (who === null) return html`<p class="empty">Asking the nodes who may trade.</p>`;
   if (who.isClosed && who.user === "") return logIn();
-  return html`<div class="trading trade ${hasClosed() ? "ended" : ""}" data-section=${shownSection()}>${chooser()} ${state.person === "" ? "" : screen()}</div>`;
+  return html`<div class="trading trade ${hasClosed() ? "ended" : ""}" data-section=${shownSection()}>${chooser()} ${state.person === "" ? begunOrder() : screen()}</div>`;
+}
+
+/** Buy in the Market can come before there is an account. */
+function begunOrder() {
+  const { symbol } = state.ticket;
+  return symbol && html`<p class="next begun">To buy ${remembered(symbol)?.name || symbol}, first enter any name for your account and click Open.</p>`;
 }
 
 function chooser() {
@@ -78,9 +85,9 @@ function screen() {
 
 function summary() {
   const advice = mayDeposit()
-    ? "Start with a deposit of play money. Then choose a symbol and review an order."
+    ? `Start with a deposit of play money. Then ${state.ticket.symbol ? "fill in" : "choose a stock for"} your order.`
     : "You can trade once an administrator has funded your account.";
-  return html`<section class="panel summary" aria-label="Account">
+  return html`<section class="panel summary ${state.account === null ? "unfunded" : ""}" aria-label="Account">
     <h2>${state.person}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
     ${state.account === null && isContest() ? "" : totals()} ${mayDeposit() ? deposit() : ""}
     ${state.account === null && mayTrade() && !hasClosed() ? html`<p class="next">${advice}</p>` : ""}
@@ -99,9 +106,10 @@ function firstStep() {
     change({ section: hasOpened() ? "order" : "watchlist" });
     requestAnimationFrame(() => document.forms.namedItem(hasOpened() ? "ticket" : "quote")?.symbol.focus());
   };
+  const advice = hasCompanies() ? html`Find a company by its name, or <a href="#market">browse the Market</a>.` : "Pick a stock by its ticker, such as KO for Coca-Cola.";
   return html`<section class="panel first-step" aria-label="First step">
     <h2>Your play money, in USD <span id="total">${money(state.account?.cash ?? null)}</span></h2>
-    <p>The highest return wins. ${hasOpened() ? "Pick a stock by its ticker, such as KO for Coca-Cola." : "Until trading opens, collect stocks on your watchlist."}</p>
+    <p>The highest return wins. ${hasOpened() ? advice : "Until trading opens, collect stocks on your watchlist."}</p>
     <button class="main" @click=${begin}>${hasOpened() ? "Buy your first stock" : "Look up a stock"}</button>
     ${mayDeposit() ? deposit() : ""}
   </section>`;

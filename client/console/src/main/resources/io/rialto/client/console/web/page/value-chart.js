@@ -2,20 +2,15 @@
 import { html } from "./lit-html.js";
 import { logTime } from "./account.js";
 import { hasClosed, isContest } from "./contest.js";
+import { extremes, plot } from "./plot.js";
 import { portfolio } from "./portfolio.js";
-import { extremes, plot } from "./price-chart.js";
 import { amountOf, recentMoment, signed } from "./profit.js";
 import { shownRanking, valueHistory } from "./standings.js";
-import { change } from "./state.js";
 
 /**
  * @typedef {import("./standings.js").ClosingValue} ClosingValue
  * @typedef {import("./portfolio.js").Portfolio} Portfolio
  */
-
-const WIDE = 640;
-const wideScreen = matchMedia("(min-width: 36rem)");
-wideScreen.addEventListener("change", () => change({}));
 
 /**
  * The last closing with older prices, so that an evening shows the day's change. It is the ranking's, if the page reads one.
@@ -53,6 +48,7 @@ export function valueChart() {
   const caption = `${count}, ${extremes(points)}.${baseline === undefined ? "" : " The dotted line is net deposits."}`;
   return html`<section class="panel value-chart" aria-labelledby="value-chart">
     <h2 id="value-chart">Value over time <small>${headline(values, now)}</small></h2>
-    ${plot("value", points, caption, { width: wideScreen.matches ? WIDE : undefined, baseline })}
+    ${plot("value", [{ points, kind: "marked" }], caption, baseline)}
+    <p class="range">${caption}</p>
   </section>`;
 }

@@ -1,27 +1,32 @@
 // Symbols with their last prices.
 import { html } from "./lit-html.js";
 import { repeat } from "./directives/repeat.js";
-import { mayTrade, standingOf } from "./account.js";
-import { money } from "./amounts.js";
+import { logTime, mayTrade, standingOf } from "./account.js";
+import { companyName, hasCompanies, pollPrices } from "./companies.js";
+import { CompanySearch } from "./company-search.js";
 import { symbolFault } from "./estimate.js";
 import { action, once, submit } from "./gesture.js";
 import { forget, isSending, outcomes } from "./orders.js";
 import { placedOrders, portfolio } from "./portfolio.js";
-import { fetchQuote, haltTag, priceTime } from "./prices.js";
-import { change, say, state, submitted } from "./state.js";
-import { quoteOf, typedSymbol } from "./stocks.js";
+import { simulatedTag } from "./price-source.js";
+import { fetchQuote, haltTag, newestPrice, priceTime } from "./prices.js";
+import { OLD_PRICE_MILLIS, dollars } from "./profit.js";
+import { isInSight } from "./screen.js";
+import { dayPercent } from "./series-chart.js";
+import { change, say, state } from "./state.js";
 
 const TICKERS = ["AAPL", "MSFT", "NVDA", "AMZN", "KO"];
 const SHORT_TICKERS = ["IBM", "KO", "JPM", "DIS", "XOM"];
 const WATCHED_MAX = 30;
 
-const storageKey = () => `watchlist ${state.person}`;
+const storageKey = (person = state.person) => `watchlist ${person}`;
 
 /** @returns {string[]} the user's own choice, which this browser keeps; else some to try */
-function chosen() {
+export function watched() {
   let stored = null;
   try {
-    stored = localStorage.getItem(storageKey());
+    // An account begins with what was collected in the Market before it was opened.
+    stored = localStorage.getItem(storageKey()) ?? localStorage.getItem(storageKey(""));
   } catch {
     // A browser that blocks storage shows the suggestions.
   }
@@ -41,6 +46,12 @@ function choose(symbols) {
   change({});
 }
 
+/** @param {string} symbol */
+export const watch = (symbol) => choose([...watched(), symbol]);
+
+/** @param {string} symbol */
+export const unwatch = (symbol) => choose(watched().filter((other) => other !== symbol));
+
 /** @param {import("./state.js").Ticket} ticket */
 export function showTicket(ticket) {
   change({ ticket, section: "order" });
@@ -49,7 +60,7 @@ export function showTicket(ticket) {
 
 /** Puts its symbol into the ticket and the chart. @param {string} symbol */
 export const symbolButton = (symbol) =>
-  html`<button class="symbol" aria-pressed=${state.ticket.symbol === symbol} @click=${() => showTicket({ ...state.ticket, symbol })}>${symbol}</button>`;
+  html`<button class="symbol" aria-pressed=${state.ticket.symbol === symbol} @click=${() => showTicket({ ...state.ticket, symbol, chosen: symbol })}>${symbol}</button>`;
 
 /** @param {string} symbol */
 function quote(symbol) {
@@ -59,28 +70,36 @@ function quote(symbol) {
 
 const cannotQuote = () => !mayTrade() || state.account === null;
 
-/** @param {SubmitEvent} event */
-async function lookUp(event) {
-  const form = /** @type {HTMLFormElement} */ (event.target);
-  const symbol = typedSymbol(submitted(event).symbol);
+const search = new CompanySearch("watchlist-symbol", add);
+
+/** @param {string} symbol @param {boolean} isPicked */
+function add(symbol, isPicked) {
   say("quote", symbolFault(symbol));
-  if (symbolFault(symbol) !== "" || (await quote(symbol))?.kind !== "done") return;
-  form.reset();
-  choose([...chosen(), symbol]);
-  change({ ticket: { ...state.ticket, symbol } });
+  if (symbolFault(symbol) !== "") return;
+  search.hold("");
+  watch(symbol);
+  change({ ticket: { ...state.ticket, symbol, chosen: isPicked ? symbol : "" } });
+}
+
+/** Without the nodes' search, a quote tells whether the symbol exists. */
+async function lookUp() {
+  const { symbol } = search;
+  if (symbol === "") return;
+  const isGood = hasCompanies() ? await search.accepts() : symbolFault(symbol) !== "" || (await quote(symbol))?.kind === "done";
+  if (isGood) add(symbol, false);
 }
 
 /** @param {string} symbol @param {boolean} isRemovable */
 function row(symbol, isRemovable) {
   // A split makes the last price void.
   const isVoid = portfolio().value?.positions.some((held) => held.symbol === symbol && held.priceCents === undefined);
-  const last = isVoid ? undefined : quoteOf(symbol);
-  const remove = () => choose(chosen().filter((other) => other !== symbol));
+  const last = isVoid ? undefined : newestPrice(symbol);
+  const note = last ? (logTime() - last.time < OLD_PRICE_MILLIS && dayPercent(last)) || priceTime(symbol, last.time) : "no price yet";
   return html`<li>
-    <span>${symbolButton(symbol)} ${haltTag(symbol)}</span>
-    <span class="number">${last ? money(last.price) : "–"}<small>${last ? priceTime(symbol, last.time) : "no price yet"}</small></span>
+    <span class="stock">${symbolButton(symbol)} ${haltTag(symbol)} ${companyName(symbol)}</span>
+    <span class="number">${last ? dollars(last.cents) : "–"}<small>${note}</small></span>
     ${action("Quote", () => quote(symbol), { isOff: cannotQuote() || isSending(`quote ${symbol}`), label: `Quote ${symbol}` })}
-    ${isRemovable ? html`<button class="remove" aria-label="Remove ${symbol}" @click=${remove}>×</button>` : ""}
+    ${isRemovable ? html`<button class="remove" aria-label="Remove ${symbol}" @click=${() => unwatch(symbol)}>×</button>` : ""}
   </li>`;
 }
 
@@ -88,14 +107,18 @@ export function watchlist() {
   const owned = [...(state.account?.holdings ?? []), ...standingOf("BUY"), ...(placedOrders().value ?? [])]
     .map(({ symbol }) => symbol)
     .slice(0, WATCHED_MAX);
+  const symbols = [...new Set([...watched(), ...owned])];
+  const searches = hasCompanies();
+  if (searches && symbols.length > 0 && isInSight("watchlist")) pollPrices(symbols);
+  const isOff = !searches && cannotQuote();
   return html`<section class="panel watchlist" aria-labelledby="watchlist">
-    <h2 id="watchlist">Watchlist</h2>
-    <ul>${repeat(new Set([...chosen(), ...owned]), (symbol) => symbol, (symbol) => row(symbol, !owned.includes(symbol)))}</ul>
-    <form name="quote" class="pair" @submit=${once(lookUp, cannotQuote())}>
-      <input name="symbol" aria-label="Symbol to add" placeholder="Add a symbol" autocomplete="off" spellcheck="false" required>
-      ${submit("Get quote", "", cannotQuote())}
+    <h2 id="watchlist">Watchlist ${simulatedTag()}</h2>
+    <form name="quote" class="pair" @submit=${once(lookUp, isOff)}>
+      ${search.field(searches ? "Company or symbol to add" : "Symbol to add", searches ? "Add a company" : "Add a symbol")}
+      ${submit(searches ? "Add" : "Get quote", "", isOff)}
     </form>
     <p class="fault" role="status">${state.said.quote ?? ""}</p>
+    <ul class="watched">${repeat(symbols, (symbol) => symbol, (symbol) => row(symbol, !owned.includes(symbol)))}</ul>
     ${outcomes("quote", true)}
   </section>`;
 }
