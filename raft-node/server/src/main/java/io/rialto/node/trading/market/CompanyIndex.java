@@ -20,10 +20,8 @@ import java.util.stream.Stream;
 public final class CompanyIndex {
   public static final CompanyIndex SHIPPED = new CompanyIndex("", 0, List.of());
 
-  /** With one error, anything shorter is like too many names. */
-  private static final int NEAR_LENGTH_MIN = 3;
-
-  private static final int NEAR_BEGINNING_LENGTH_MIN = 5;
+  /** With one error, a shorter text is like too many tickers. */
+  private static final int NEAR_TICKER_LENGTH_MIN = 3;
 
   /** How a text fits a company, with its rank for a shipped one and for a provider's; 0 is best. */
   private enum Fit {
@@ -79,31 +77,24 @@ public final class CompanyIndex {
 
     /** Without its punctuation, a ticker is as good as a name: BRKB may be another stock. */
     private Fit fitOfTicker(String typed) {
-      if (ticker.letters().startsWith(typed)) {
-        return ticker.letters().equals(typed) ? Fit.NAME : Fit.TICKER_BEGINS;
-      }
-      return typed.length() >= NEAR_LENGTH_MIN && isNear(ticker, typed)
-          ? Fit.NEARLY_TICKER
-          : Fit.NONE;
+      return switch (ticker.match(typed)) {
+        case WHOLE -> Fit.NAME;
+        case BEGINNING -> Fit.TICKER_BEGINS;
+        case NEARLY_WHOLE ->
+            typed.length() >= NEAR_TICKER_LENGTH_MIN ? Fit.NEARLY_TICKER : Fit.NONE;
+        case LATER_WORD, NEARLY_PART, NONE -> Fit.NONE;
+      };
     }
 
     private static Fit fit(SearchKey name, String typed, Fit ofBeginning) {
-      if (name.letters().startsWith(typed)) {
-        return name.is(typed) ? Fit.NAME : ofBeginning;
-      }
-      if (name.hasLaterWordAt(typed)) {
-        return Fit.WORD_BEGINS;
-      }
-      if (isNear(name, typed)) {
-        return Fit.NEARLY_NAME;
-      }
-      return typed.length() >= NEAR_BEGINNING_LENGTH_MIN && name.nearlyHas(typed)
-          ? Fit.NEARLY_BEGINS
-          : Fit.NONE;
-    }
-
-    private static boolean isNear(SearchKey key, String typed) {
-      return key.letters().length() >= NEAR_LENGTH_MIN && key.isNearly(typed);
+      return switch (name.match(typed)) {
+        case WHOLE -> Fit.NAME;
+        case BEGINNING -> ofBeginning;
+        case LATER_WORD -> Fit.WORD_BEGINS;
+        case NEARLY_WHOLE -> Fit.NEARLY_NAME;
+        case NEARLY_PART -> Fit.NEARLY_BEGINS;
+        case NONE -> Fit.NONE;
+      };
     }
   }
 

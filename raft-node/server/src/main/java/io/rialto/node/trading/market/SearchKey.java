@@ -21,6 +21,11 @@ final class SearchKey {
   /** The same for the letters, of which some characters have many. */
   private static final int LETTERS_MAX = 120;
 
+  /** With one error, a shorter name or part of one is like too many others. */
+  private static final int NEAR_LENGTH_MIN = 3;
+
+  private static final int NEAR_PART_LENGTH_MIN = 5;
+
   private static final Pattern ACCENTS = Pattern.compile("[\\p{M}'’]+");
   private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -37,6 +42,18 @@ final class SearchKey {
           "plc",
           "stock",
           "shares");
+
+  enum Match {
+    /** With or without a suffix. */
+    WHOLE,
+    BEGINNING,
+    LATER_WORD,
+    /** This and the next have one typing error. */
+    NEARLY_WHOLE,
+    /** From the beginning of any word. */
+    NEARLY_PART,
+    NONE
+  }
 
   private final String letters;
   private final byte[] wordStarts;
@@ -77,56 +94,53 @@ final class SearchKey {
     return letters.substring(0, coreLength);
   }
 
-  /** With or without its suffix. */
-  boolean is(String typed) {
-    return (typed.length() == coreLength || typed.length() == letters.length())
-        && letters.startsWith(typed);
-  }
-
-  boolean hasLaterWordAt(String typed) {
-    for (int word = 1; word < wordStarts.length; word++) {
-      if (letters.startsWith(typed, wordStarts[word])) {
-        return true;
+  /** The best way in which the letters of a text fit. */
+  Match match(String typed) {
+    Match best = Match.NONE;
+    for (int word = 0; word < wordStarts.length; word++) {
+      int start = wordStarts[word];
+      int same = commonLength(typed, start);
+      if (same == typed.length()) {
+        boolean isWhole = same == coreLength || same == letters.length();
+        return word > 0 ? Match.LATER_WORD : isWhole ? Match.WHOLE : Match.BEGINNING;
+      }
+      if (word == 0 && isNearlyWhole(same, typed)) {
+        best = Match.NEARLY_WHOLE;
+      } else if (best == Match.NONE && isNearlyAt(same, typed, start)) {
+        best = Match.NEARLY_PART;
       }
     }
-    return false;
+    return best;
   }
 
-  /** As {@link #is}, after one typing error. */
-  boolean isNearly(String typed) {
-    return isNear(typed, 0, coreLength)
-        || (coreLength < letters.length() && isNear(typed, 0, letters.length()));
-  }
-
-  /** Whether one of its words, and those after it, begin so after one typing error. */
-  boolean nearlyHas(String typed) {
-    for (byte start : wordStarts) {
-      int same = commonLength(typed, start, letters.length());
-      for (int end = start + typed.length() - 1; end <= start + typed.length() + 1; end++) {
-        if (end <= letters.length() && differsOnlyAt(same, typed, start, end)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private boolean isNear(String typed, int start, int end) {
-    return Math.abs(end - start - typed.length()) <= 1
-        && differsOnlyAt(commonLength(typed, start, end), typed, start, end);
-  }
-
-  private int commonLength(String typed, int start, int end) {
+  private int commonLength(String typed, int start) {
     int same = 0;
-    int most = Math.min(typed.length(), end - start);
+    int most = Math.min(typed.length(), letters.length() - start);
     while (same < most && typed.charAt(same) == letters.charAt(start + same)) {
       same++;
     }
     return same;
   }
 
-  /** The two lengths differ by at most one, and the first {@code same} letters are equal. */
+  private boolean isNearlyWhole(int same, String typed) {
+    return letters.length() >= NEAR_LENGTH_MIN
+        && (differsOnlyAt(same, typed, 0, letters.length())
+            || (coreLength < letters.length() && differsOnlyAt(same, typed, 0, coreLength)));
+  }
+
+  private boolean isNearlyAt(int same, String typed, int start) {
+    int end = start + typed.length();
+    return typed.length() >= NEAR_PART_LENGTH_MIN
+        && (differsOnlyAt(same, typed, start, end)
+            || differsOnlyAt(same, typed, start, end - 1)
+            || differsOnlyAt(same, typed, start, end + 1));
+  }
+
+  /** Whether one error, after {@code same} equal letters, turns this range into the text. */
   private boolean differsOnlyAt(int same, String typed, int start, int end) {
+    if (end > letters.length() || Math.abs(end - start - typed.length()) > 1) {
+      return false;
+    }
     int shorter = Math.min(typed.length(), end - start);
     if (typed.length() != end - start) {
       return endsAlike(typed, end, shorter - same);

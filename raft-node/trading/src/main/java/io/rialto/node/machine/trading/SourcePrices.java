@@ -19,6 +19,8 @@ public record SourcePrices(
     Map<String, OfSymbol> bySymbol,
     boolean isIncomplete) {
   /**
+   * The answers for one symbol.
+   *
    * @param chart the simulator's path, oldest first
    * @param lastDay the same in two points that are 24 hours apart
    * @param previousCloseCents a provider's, or 0; it came with the price of {@code seenMillis}
