@@ -13,6 +13,7 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.machine.Messages;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.access.CreateKeyRequest;
@@ -45,6 +46,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,11 @@ class MarketOverGrpcTest {
 
   private final long startMillis = System.currentTimeMillis() - 5 * HOUR;
   private final TestNode node = new TestNode();
+
+  @BeforeEach
+  void awaitTheFirstEntry() {
+    eventually(() -> node.machine.standing().has(Feature.TYPED_CALLS));
+  }
 
   @AfterEach
   void stop() {
