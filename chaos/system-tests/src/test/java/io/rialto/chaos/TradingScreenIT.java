@@ -282,8 +282,8 @@ class TradingScreenIT {
     assertThat(sent).noneMatch(request -> request.contains("QUOTE"));
     String after = page.request().get(address + "audit-log.xml").text();
     // Other tests' orders and holdings may still be priced.
-    assertThat(after.replaceAll("(?s)<quoteServer>.*?</quoteServer>\\s*", ""))
-        .isEqualTo(before.replaceAll("(?s)<quoteServer>.*?</quoteServer>\\s*", ""));
+    assertThat(after.replaceAll("(?s)\\s*<quoteServer>.*?</quoteServer>", ""))
+        .isEqualTo(before.replaceAll("(?s)\\s*<quoteServer>.*?</quoteServer>", ""));
     for (String symbol : List.of("KO", "XOM", "AAPL")) {
       assertThat(after).doesNotContain("<stockSymbol>" + symbol + "<");
     }

@@ -113,7 +113,7 @@ class MarketPageTest {
   private void simulate(String model) {
     NodeStatus.Builder status =
         Nodes.status("n1", 9, Role.LEADER, "").setRowForm(9).setSymbols(Symbols.EXCHANGE);
-    status.getQuotesBuilder().getHealthBuilder().setSourceName("simulated").setPriceModel(model);
+    status.getQuotesBuilder().getHealthBuilder().setSourceName("quote-server").setPriceModel(model);
     node.status = status.build();
   }
 

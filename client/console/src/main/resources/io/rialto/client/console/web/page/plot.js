@@ -24,7 +24,7 @@ const layouts = new WeakMap();
 
 /** @param {number} low @param {number} high @returns {number[]} round prices in cents that enclose both, lowest first */
 function priceTicks(low, high) {
-  const rough = Math.max(1, (high - low || high / 50) / 4);
+  const rough = Math.max(1, (high - low || high / 50) / 5);
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
   const [first, last] = [Math.ceil(low / step) - 1, Math.floor(high / step) + 1];

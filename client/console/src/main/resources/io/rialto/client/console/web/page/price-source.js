@@ -47,8 +47,11 @@ export const legacyNote = () =>
     ? "These prices imitate the legacy quote server, and jump by about a third each minute. A cluster from “./rialto cluster up --prices market” has calm ones."
     : "";
 
-/** For wherever a price stands beside a company's name. The legacy quote server makes its prices up too. */
-export const simulatedTag = () => (source() !== "" && ["simulated", "quote-server"].includes(lastSource) ? html`<span class="simulated">Simulated prices</span>` : "");
+/** The legacy quote server makes its prices up too, and a deployment runs the simulator in its place. */
+export const isSimulated = () => source() !== "" && ["simulated", "quote-server"].includes(lastSource);
+
+/** For wherever a price stands beside a company's name. */
+export const simulatedTag = () => (isSimulated() ? html`<span class="simulated">Simulated prices</span>` : "");
 
 /** @param {Frame} frame @returns {string} empty if there is none */
 function problem({ prices, hasPrices }) {

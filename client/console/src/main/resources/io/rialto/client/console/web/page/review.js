@@ -7,7 +7,7 @@ import { replacementFault, warnings } from "./estimate.js";
 import { whole } from "./figures.js";
 import { action, settle } from "./gesture.js";
 import { isSending, newRequestId, send } from "./orders.js";
-import { sourceName } from "./price-source.js";
+import { isSimulated, sourceName } from "./price-source.js";
 import { OLD_PRICE_MILLIS, period, priceAge } from "./profit.js";
 import { change, state } from "./state.js";
 import { quoteOf } from "./stocks.js";
@@ -75,7 +75,7 @@ async function placeLimit(review) {
 export function priceLine(symbol) {
   const quote = quoteOf(symbol);
   return [
-    html`Last price<small>${sourceName()}</small>`,
+    html`Last price<small>${isSimulated() ? "Simulated prices" : sourceName()}</small>`,
     quote ? html`${money(quote.price)}<small>${priceAge(logTime() - quote.time)}</small>` : "unknown",
   ];
 }
