@@ -62,7 +62,7 @@ function overview() {
     <div class="chips" role="group" aria-label="Sector">
       ${["", ...sectors].map((sector) => html`<button aria-pressed=${state.sector === sector} @click=${() => change({ sector })}>${sector || "All"}</button>`)}
     </div>
-    <p class=${legacyNote() ? "next" : "note"}>${legacyNote() || explanation()} ${fault ? html`<span class="old">Not current: ${fault}.</span>` : ""}</p>
+    <p class=${legacyNote() ? "next" : "note"}>${legacyNote()} ${explanation()} ${fault ? html`<span class="old">Not current: ${fault}.</span>` : ""}</p>
     ${all.length === 0 && !fault ? html`<p class="empty">Reading the companies…</p>` : ""}
     <div class="sectors ${shown.length === 1 ? "one" : ""}">
       ${repeat(shown, (sector) => sector, (sector) => html`<section class="panel"><h3>${sector}</h3> ${rows(within(sector), "")}</section>`)}
