@@ -37,24 +37,28 @@ public class SearchBenchmark {
 
   private static final String STEM = "First American Municipal Income Opportunities Strategy Fund";
 
-  /** 64 characters that fit the stem until its end. The suffix has each name compared twice. */
-  private static final String LONGEST = STEM.substring(0, 58) + "zz inc";
+  /** A text of one letter matches it from each of its words. */
+  private static final String REPEATED = "A A A A A " + "A".repeat(100);
 
-  @Param({"varied", "alike"})
+  @Param({"varied", "alike", "repeated"})
   public String names;
 
   private CompanyIndex index;
 
+  /** 64 characters that fit the stem until its end. The suffix has each name compared twice. */
+  private String longestText;
+
   @Setup
   public void make() {
     Random random = new Random(1);
+    longestText = (names.equals("repeated") ? "a".repeat(58) : STEM.substring(0, 58)) + "zz inc";
     List<ListedCompany> listed =
         IntStream.range(0, NAMES)
             .mapToObj(
                 number ->
                     ListedCompany.newBuilder()
                         .setSymbol(ticker(number))
-                        .setName(names.equals("alike") ? STEM + " " + name(random) : name(random))
+                        .setName(name(random))
                         .build())
             .toList();
     index = new CompanyIndex("generated", 1, listed);
@@ -68,7 +72,15 @@ public class SearchBenchmark {
     return letters.toString();
   }
 
-  private static String name(Random random) {
+  private String name(Random random) {
+    return switch (names) {
+      case "alike" -> STEM + " " + variedName(random);
+      case "repeated" -> REPEATED;
+      default -> variedName(random);
+    };
+  }
+
+  private static String variedName(Random random) {
     StringBuilder name = new StringBuilder();
     for (int words = 1 + random.nextInt(3); words > 0; words--) {
       name.append(
@@ -94,6 +106,6 @@ public class SearchBenchmark {
 
   @Benchmark
   public List<Company> longest() {
-    return index.search(LONGEST, RESULTS, SymbolRules.EXCHANGE);
+    return index.search(longestText, RESULTS, SymbolRules.EXCHANGE);
   }
 }
