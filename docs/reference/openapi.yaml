@@ -1105,11 +1105,12 @@ components:
         - $ref: "#/components/schemas/Outcome"
         - $ref: "#/components/schemas/PriceOrigin"
         - type: object
-          required: [companies, listProvider, listFetchedAt]
+          required: [companies, listProvider, listFetchedAt, incomplete]
           properties:
             companies: {type: array, items: {$ref: "#/components/schemas/Company"}}
             listProvider: {type: string, nullable: true, description: The provider whose list of companies is used beside the shipped one.}
             listFetchedAt: {$ref: "#/components/schemas/CountOrNull"}
+            incomplete: {type: boolean, description: "The quote proxy or the simulator did not answer, so there is only what the log holds."}
     PricePoint:
       type: object
       required: [time, price]

@@ -167,4 +167,4 @@ def test_in_a_contest_an_open_order_outlasts_an_outage_and_a_restart(tmp_path: P
                 assert positions(root, "ann")[:2] == [7, wanted]
 
                 root.access.revoke_key("bot", user="ann")
-                bot.says("RejectedError: NOT_LOGGED_IN")
+                bot.says("rejected: NOT_LOGGED_IN")

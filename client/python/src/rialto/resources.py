@@ -122,6 +122,8 @@ class CompanyList:
     price_model: str
     prices_simulated: bool | None
     """Whether the prices are made up. None in a search, and if the node does not know the price source."""
+    incomplete: bool
+    """The quote proxy or the simulator did not answer, so there are only prices that the log holds."""
 
 
 @dataclass(frozen=True)

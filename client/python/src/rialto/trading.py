@@ -147,7 +147,8 @@ class Trading:
     ) -> PriceSeries:
         """A symbol's prices over 1, 7 or 30 days, in at most 1,000 points. It fetches no quote and logs nothing.
 
-        An end of 0, or in the future, means now. `points()` of the result makes one list of the prices.
+        An end of 0, or in the future, means now. With 0, a range that would be empty ends at the newest price.
+        `points()` of the result makes one list of the prices.
         """
         request = calls.GetPriceSeriesRequest(symbol=symbol, range=range, until_millis=_whole(until_millis))
         read = self._query(request, calls.PriceSeries)

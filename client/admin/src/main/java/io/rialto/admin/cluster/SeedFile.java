@@ -18,8 +18,12 @@ final class SeedFile {
   static void create(Path file) throws IOException {
     byte[] secret = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
-    DurableFiles.writePrivate(
-        file, System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+    try {
+      DurableFiles.writePrivate(
+          file, System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+    } catch (IOException e) {
+      throw new IOException(file + " cannot be written: " + e.getMessage(), e);
+    }
   }
 
   static boolean isWellFormed(Path file) throws IOException {

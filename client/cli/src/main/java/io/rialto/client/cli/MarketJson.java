@@ -24,7 +24,8 @@ public final class MarketJson {
         .put("listFetchedAt", time(companies.getProviderListMillis()))
         .put("priceSource", text(companies.getSource()))
         .put("priceModel", text(companies.getPriceModel()))
-        .put("pricesSimulated", Prices.areSimulated(companies).orElse(null));
+        .put("pricesSimulated", Prices.areSimulated(companies).orElse(null))
+        .put("incomplete", companies.getIncomplete());
   }
 
   public static ObjectNode of(PriceSeries series) {

@@ -21,6 +21,9 @@ final class MarketText {
   /** Escape sequences, line breaks, and the marks that turn the direction of text. */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]+");
 
+  private static final String INCOMPLETE =
+      "incomplete: the price source did not answer, so this is only what the log holds";
+
   private MarketText() {}
 
   static List<String> companies(CompanyList list) {
@@ -31,6 +34,9 @@ final class MarketText {
             3);
     if (list.getCompaniesList().stream().anyMatch(Company::hasPriceCents)) {
       lines.add(source(Prices.areSimulated(list), list.getSource()));
+    }
+    if (list.getIncomplete()) {
+      lines.add(INCOMPLETE);
     }
     return lines;
   }
@@ -73,7 +79,10 @@ final class MarketText {
       lines.add(source(Prices.areSimulated(series), series.getSource()));
     }
     if (series.getIncomplete()) {
-      lines.add("incomplete: the price source did not answer, so this is only what the log holds");
+      lines.add(INCOMPLETE);
+    }
+    if (series.getName().isEmpty()) {
+      lines.add("no list of companies has this symbol; `rialto companies NAME` finds a ticker");
     }
     return lines;
   }

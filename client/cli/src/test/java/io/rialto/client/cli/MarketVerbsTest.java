@@ -100,10 +100,21 @@ class MarketVerbsTest {
   }
 
   @Test
-  void anIncompleteSeriesSaysSo() {
+  void anIncompleteReplySaysSo() {
     node.answer(PriceSeries.newBuilder().setIncomplete(true));
+    node.answer(CompanyList.newBuilder().setIncomplete(true));
 
     assertThat(run("prices DIS").out()).contains("\nnone\nincomplete: ");
+    assertThat(run("companies").out()).contains("\nincomplete: ");
+  }
+
+  @Test
+  void aNameThatIsGivenAsASymbolLeadsToTheSearch() {
+    node.answer(PriceSeries.newBuilder().setSymbol("DISNEY"));
+    node.answer(PriceSeries.newBuilder().setSymbol("DIS").setName("Walt Disney"));
+
+    assertThat(run("prices disney").out()).contains("rialto companies NAME");
+    assertThat(run("prices DIS").out()).doesNotContain("rialto companies");
   }
 
   @ParameterizedTest

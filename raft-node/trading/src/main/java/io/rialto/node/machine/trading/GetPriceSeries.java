@@ -54,7 +54,13 @@ final class GetPriceSeries implements CallRule.OfQuery<GetPriceSeriesRequest> {
     SourcePrices fetched = context.sourcePrices();
     ShownPrices prices = new ShownPrices(context.state(), fetched);
     ShownPrices.OfSymbol shown = prices.of(symbol);
+    List<PricePoint> allLogged = shown.logged();
     long untilMillis = untilMillis(request, prices.nowMillis());
+    if (request.getUntilMillis() == 0 && shown.path().isEmpty() && !allLogged.isEmpty()) {
+      // On a Sunday, the day's chart is Friday's.
+      long newestMillis = allLogged.get(allLogged.size() - 1).getTimeMillis();
+      untilMillis = newestMillis < untilMillis - lengthMillis(request) ? newestMillis : untilMillis;
+    }
     PriceSeries.Builder series =
         PriceSeries.newBuilder()
             .setSymbol(symbol)
@@ -74,19 +80,13 @@ final class GetPriceSeries implements CallRule.OfQuery<GetPriceSeriesRequest> {
         series.addSimulated(point);
       }
     }
-    List<WatchedQuote> logged =
-        shown.logged().stream().filter(quote -> covers(series, quote.timeMillis())).toList();
+    List<PricePoint> logged =
+        allLogged.stream().filter(point -> covers(series, point.getTimeMillis())).toList();
     logged.stream()
         .skip(Math.max(0, logged.size() + path.size() - MachineLimits.SERIES_POINTS_MAX))
-        .forEach(
-            quote ->
-                series
-                    .addLoggedBuilder()
-                    .setTimeMillis(quote.timeMillis())
-                    .setPriceCents(quote.priceCents()));
-    Stream.concat(
-            path.stream().map(PricePoint::getTimeMillis),
-            logged.stream().map(GetPriceSeries::priceTimeMillis))
+        .forEach(series::addLogged);
+    Stream.concat(path.stream(), logged.stream())
+        .map(PricePoint::getTimeMillis)
         .max(Long::compare)
         .flatMap(shown::previousCloseCents)
         .ifPresent(series::setPreviousCloseCents);
@@ -95,9 +95,5 @@ final class GetPriceSeries implements CallRule.OfQuery<GetPriceSeriesRequest> {
 
   private static boolean covers(PriceSeries.Builder series, long millis) {
     return millis >= series.getFromMillis() && millis <= series.getUntilMillis();
-  }
-
-  private static long priceTimeMillis(WatchedQuote quote) {
-    return HeldQuote.of(quote).priceTimeMillis();
   }
 }

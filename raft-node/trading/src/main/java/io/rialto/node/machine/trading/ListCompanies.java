@@ -60,6 +60,7 @@ final class ListCompanies implements CallRule.OfQuery<ListCompaniesRequest> {
       label = label.source().isEmpty() ? shown.label() : label;
       list.addCompanies(shown.label().equals(label) ? shown.priced(company) : company);
     }
+    list.setIncomplete(context.sourcePrices().isIncomplete());
     return CallReply.done(list.setSource(label.source()).setPriceModel(label.priceModel()).build());
   }
 }

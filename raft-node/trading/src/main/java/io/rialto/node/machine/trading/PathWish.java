@@ -37,8 +37,12 @@ public record PathWish(String symbol, long fromMillis, long untilMillis, int poi
                 Math.max(roundMillis, quote.priceTimeMillis()),
                 PathHorizon.of(quote, isNextPrice, nowMillis));
     long fromMillis = rounded(untilMillis - GetPriceSeries.lengthMillis(request)) + STEP_MILLIS;
-    return fromMillis <= 0 || endMillis <= fromMillis
-        ? List.of()
+    if (fromMillis <= 0) {
+      return List.of();
+    }
+    // A provider's price can be older than the range, and still has a previous close.
+    return endMillis <= fromMillis
+        ? List.of(lastDay(symbol, roundMillis))
         : List.of(
             new PathWish(symbol, fromMillis, endMillis, CHART_POINTS),
             lastDay(symbol, roundMillis));

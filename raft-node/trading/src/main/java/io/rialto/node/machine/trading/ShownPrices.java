@@ -5,7 +5,9 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Company;
 import io.rialto.proto.calls.PricePoint;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Decides, in the view that answers a query, which logged prices and which of the source's may be
@@ -101,12 +103,25 @@ final class ShownPrices {
           : proxy;
     }
 
-    /** Oldest first. Those from before a simulator's start came from another source. */
-    List<WatchedQuote> logged() {
+    /**
+     * Oldest first, each at its price time, so that a close that was fetched all weekend is one
+     * point. Those from before a simulator's start came from another source.
+     */
+    List<PricePoint> logged() {
       long sinceMillis = isForeign ? 0 : fetched.startMillis();
-      return PriceHistory.of(state, symbol).stream()
-          .filter(logged -> logged.timeMillis() >= sinceMillis)
-          .toList();
+      Map<Long, PricePoint> byTime = new TreeMap<>();
+      for (WatchedQuote logged : PriceHistory.of(state, symbol)) {
+        if (logged.timeMillis() >= sinceMillis) {
+          long millis = HeldQuote.of(logged).priceTimeMillis();
+          byTime.put(
+              millis,
+              PricePoint.newBuilder()
+                  .setTimeMillis(millis)
+                  .setPriceCents(logged.priceCents())
+                  .build());
+        }
+      }
+      return List.copyOf(byTime.values());
     }
 
     /** Oldest first, with the invented month. */

@@ -328,6 +328,33 @@ class ShownPricesTest {
   }
 
   @Test
+  void onASundayTheDayIsFridayWithItsCloseOnceAndItsChange() {
+    group.passTo(tomorrow);
+    group.quote("X", 11_00, tomorrow, tomorrow - HOUR);
+    for (int day = 1; day <= 2; day++) {
+      group.passTo(tomorrow + day * DAY_MILLIS + day * MINUTE);
+      group.quote("X", 12_00, floor.now(), tomorrow);
+    }
+
+    PriceSeries series = series(DAY, provider(9_00, tomorrow));
+
+    assertThat(series.getLoggedList())
+        .extracting(PricePoint::getTimeMillis)
+        .containsExactly(tomorrow - HOUR, tomorrow);
+    assertThat(series.getUntilMillis()).isEqualTo(tomorrow);
+    assertThat(series.getPreviousCloseCents()).isEqualTo(9_00);
+    assertThat(PathWish.of(DAY, floor.state)).as("what brings the previous close").isNotEmpty();
+    GetPriceSeriesRequest sunday = DAY.toBuilder().setUntilMillis(floor.now()).build();
+    assertThat(series(sunday, provider(9_00, tomorrow)).getLoggedList()).isEmpty();
+  }
+
+  @Test
+  void theMarketSaysThatTheProxyDidNotAnswer() {
+    assertThat(market(new SourcePrices("", "", 0, Map.of(), true)).getIncomplete()).isTrue();
+    assertThat(market(path(floor.now())).getIncomplete()).isFalse();
+  }
+
+  @Test
   void aStoredClosingServesOnLaterDaysButNoCloseReachesAcrossASplit() {
     group.quote("X", 10_00);
     group.place("buy", 1, "X");
