@@ -206,6 +206,27 @@ class MarketPageTest {
   }
 
   @Test
+  void enterBeforeTheReplyTakesTheCompanyButNoneThatOnlyResemblesATicker() {
+    List<Route> held = holdSearches();
+    openTicket();
+    field.fill("apple");
+    field.press("Enter");
+    page.waitForCondition(() -> held.size() == 1);
+    held.get(0).resume();
+    assertThat(field).hasValue("AAPL");
+
+    field.fill("sney");
+    field.press("Enter");
+    page.waitForCondition(() -> held.size() == 2);
+    held.get(1).resume();
+
+    assertThat(page.locator(".ticket .matches")).containsText("Choose from this list first.");
+    assertThat(options).hasText(new String[] {"DIS Walt Disney", "Use SNEY as typed"});
+    assertThat(page.locator("[aria-selected=true]")).hasCount(0);
+    assertThat(field).hasValue("sney");
+  }
+
+  @Test
   void aKnownTickerNeedsNoChoiceAndAnUnknownOneCanBeUsedAsTyped() {
     openTicket();
     page.locator("[name=quantity]").fill("3");
@@ -274,10 +295,11 @@ class MarketPageTest {
     assertThat(page.locator(".sectors h3")).hasText(new String[] {"Media", "Technology"});
     page.locator(".chips").getByText("Media").click();
     assertThat(page.locator(".companies li")).hasCount(2);
+    assertThat(page.locator(".exchange .old")).hasCount(0);
     assertThat(page.locator(".companies li").first()).hasText("DIS Walt Disney 110.00 +10.00%");
     page.getByText("Walt Disney").click();
-    page.reload();
     page.getByText("Month").click();
+    page.reload();
 
     assertThat(page.locator(".company")).containsText("+9.98% in 30 days, low 100.02, high 110.00");
     assertThat(page.locator(".legend li"))
@@ -329,6 +351,7 @@ class MarketPageTest {
     page.reload();
     assertThat(page.locator(".position dd"))
         .hasText(new String[] {"7", "100.00", "770.00", "+70.00 +10.00%"});
+    assertThat(page.locator(".position")).containsText("Not filled yet: limit buy of 1 EVIL");
     assertThat(page.locator(".deal")).isInViewport();
     checkScreen();
   }
@@ -347,6 +370,17 @@ class MarketPageTest {
     page.locator(".sections").getByText("Order").tap();
 
     assertThat(page.locator(".price-chart")).containsText("jump by about a third each minute");
+  }
+
+  @Test
+  void withoutALeaderOrAPriceSourceTheMarketStillExplainsItsPrices() {
+    node.status = Nodes.status("n1", 9, Role.FOLLOWER, "").setRowForm(9).build();
+    page.navigate(server.address() + "#market");
+    page.locator(".chips").getByText("Technology").click();
+
+    assertThat(page.locator(".market-head .simulated")).isVisible();
+    assertThat(page.locator(".exchange")).containsText("the change in 24 hours");
+    assertThat(page.locator(".exchange .old")).containsText("the price source does not answer");
   }
 
   @Test

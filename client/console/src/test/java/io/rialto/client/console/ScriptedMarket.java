@@ -79,6 +79,11 @@ final class ScriptedMarket {
 
   private static CompanyList list(ListCompaniesRequest request, long nowMillis) {
     CompanyList.Builder list = CompanyList.newBuilder();
+    if (!request.getWithoutPrices()) {
+      list.setSource("simulated")
+          .setPriceModel("market")
+          .setIncomplete(request.getSymbolsList().contains("AMAT"));
+    }
     for (Company company : COMPANIES) {
       if (request.getSymbolsCount() == 0
           || request.getSymbolsList().contains(company.getSymbol())) {

@@ -2,6 +2,7 @@
 import { html } from "./lit-html.js";
 import { mayQuery, polled, query } from "./calls.js";
 import { Refused } from "./link.js";
+import { learnSource } from "./price-source.js";
 import { change } from "./state.js";
 import { stockOf } from "./stocks.js";
 
@@ -47,6 +48,7 @@ async function read(method, request) {
   try {
     const reply = await query(method, request, "stale");
     areKnown = true;
+    learnSource(reply.source, reply.priceModel);
     return reply;
   } catch (failure) {
     if (failure instanceof Refused && /has no query|no such method/u.test(failure.message)) areKnown = false;
@@ -54,11 +56,11 @@ async function read(method, request) {
   }
 }
 
-/** @param {string} method @param {object} request @returns {Promise<Company[]>} */
+/** @param {string} method @param {object} request @returns {Promise<{ companies: Company[], incomplete: boolean }>} */
 async function readCompanies(method, request) {
   const reply = await read(method, request);
   for (const company of reply.companies) remember(companies, company.symbol, company);
-  return reply.companies;
+  return reply;
 }
 
 /** Whether names, the search and the Market are offered. While they are not, one small read asks again now and then. */
@@ -69,10 +71,10 @@ export function hasCompanies() {
 }
 
 /** @param {string} text @returns {Promise<Company[]>} the best match first */
-export const searchCompanies = (text) => readCompanies("SearchCompanies", { text, limit: MATCHES_MAX });
+export const searchCompanies = async (text) => (await readCompanies("SearchCompanies", { text, limit: MATCHES_MAX })).companies;
 
 /** The shipped list, by sector and name. */
-export const directory = () => polled("directory", DIRECTORY_MILLIS, () => readCompanies("ListCompanies", { withoutPrices: true }));
+export const directory = () => polled("directory", DIRECTORY_MILLIS, async () => (await readCompanies("ListCompanies", { withoutPrices: true })).companies);
 
 /** Stocks that were shown without a name. @type {Set<string>} */
 const wanted = new Set();
@@ -132,9 +134,9 @@ export const shownPrice = (symbol) => prices.get(stockOf(symbol));
  */
 export const pollPrices = (symbols) =>
   polled(`shown prices ${symbols.join(" ")}`, AGAIN_MILLIS, async () => {
-    const listed = await readCompanies("ListCompanies", { symbols });
-    for (const company of listed) keepPrice(company.symbol, company.priceCents, company.priceTimeMillis, company.previousCloseCents);
-    return true;
+    const list = await readCompanies("ListCompanies", { symbols });
+    for (const company of list.companies) keepPrice(company.symbol, company.priceCents, company.priceTimeMillis, company.previousCloseCents);
+    return { isIncomplete: list.incomplete };
   });
 
 /**

@@ -20,8 +20,22 @@ const PATIENCE_MILLIS = 5_000;
 /** As in SearchCompaniesRequest. */
 const TEXT_MAX = 64;
 
+const LIKE_A_TICKER = /^[A-Z]{1,4}$/u;
+
 /** @param {Option} option @param {string} text */
 const isTicker = (option, text) => option.name !== "" && stockOf(option.symbol) === stockOf(typedSymbol(text));
+
+/**
+ * What Enter chooses before any arrow key. AMC is one letter from a brand of General Motors, and may well be meant as typed.
+ *
+ * @param {Matches} matches
+ */
+function obvious({ text, options: [first] }) {
+  if (!first?.name) return undefined;
+  const typed = typedSymbol(text);
+  const words = [first.symbol, ...first.name.toUpperCase().split(/[\s-]+/u)];
+  return !LIKE_A_TICKER.test(typed) || words.some((word) => word.startsWith(typed)) ? first : undefined;
+}
 
 /** @param {string} text @returns {Promise<Matches>} */
 async function find(text) {
@@ -48,6 +62,8 @@ export class CompanySearch {
   /** What Enter chooses. @type {Option | undefined} */
   #active;
   #isOpen = false;
+  /** Whether the text was submitted, and the user must still choose. */
+  #needsChoice = false;
   #timer = 0;
 
   /**
@@ -87,12 +103,13 @@ export class CompanySearch {
   async accepts() {
     const text = this.#text;
     if (!hasCompanies() || this.symbol === "" || remembered(this.symbol)?.sector) return true;
-    const { options, hasFailed } = await this.#search();
+    const matches = await this.#search();
+    const { options, hasFailed } = matches;
     if (text !== this.#text) return false;
     if (hasFailed || (options.length > 0 && isTicker(options[0], text))) return true;
     document.getElementById(this.#id)?.focus();
-    this.#isOpen = true;
-    this.#active = options[0];
+    this.#isOpen = this.#needsChoice = true;
+    this.#active = options.length === 1 && !options[0].name ? options[0] : obvious(matches);
     change({});
     return false;
   }
@@ -103,7 +120,7 @@ export class CompanySearch {
     this.#text = text;
     this.#asked = this.#shown = null;
     this.#active = undefined;
-    this.#isOpen = false;
+    this.#isOpen = this.#needsChoice = false;
   }
 
   #search() {
@@ -126,7 +143,7 @@ export class CompanySearch {
     const kept = active?.name && !matches.options.some(({ symbol }) => symbol === active.symbol) ? [active] : [];
     const options = [...kept, ...matches.options];
     this.#shown = { ...matches, options };
-    this.#active = active ? options.find(({ symbol }) => symbol === active.symbol) : options.slice(0, 1).find(({ name }) => name !== "");
+    this.#active = active ? options.find(({ symbol }) => symbol === active.symbol) : obvious(matches);
     change({});
   }
 
@@ -142,6 +159,7 @@ export class CompanySearch {
       this.#asked = null;
       this.#active = undefined;
       this.#isOpen = true;
+      this.#needsChoice = false;
       // Also while an input method composes, as a phone's keyboard does with every word.
       this.#timer = setTimeout(() => void this.#search(), DEBOUNCE_MILLIS);
     }
@@ -186,9 +204,12 @@ export class CompanySearch {
   }
 
   async #enter() {
-    const active = this.#isOpen ? this.#active : undefined;
-    if (active && !isTicker(active, this.#text)) this.#choose(active.symbol, true);
+    const [text, wasOpen] = [this.#text, this.#isOpen];
+    const active = wasOpen ? this.#active : undefined;
+    if (active && !isTicker(active, text)) this.#choose(active.symbol, true);
     else if (active || (this.symbol !== "" && (await this.accepts()))) this.#choose(this.symbol, false);
+    // Enter came before the matches, and chooses as it would have after them.
+    else if (wasOpen && text === this.#text && this.#active?.name) this.#choose(this.#active.symbol, true);
   }
 
   /** @param {string} symbol @param {boolean} isPicked */
@@ -209,7 +230,8 @@ export class CompanySearch {
     const shown = this.#shown;
     if (shown === null) return "Searching…";
     if (shown.hasFailed) return "The search does not answer. A ticker still works.";
-    return shown.options.some(({ name }) => name !== "") ? "" : `No company found. ${symbolFault(typedSymbol(shown.text))}`;
+    if (shown.options.every(({ name }) => name === "")) return `No company found. ${symbolFault(typedSymbol(shown.text))}`;
+    return this.#needsChoice ? "Choose from this list first." : "";
   }
 
   /** @param {Option} option @param {number} place */

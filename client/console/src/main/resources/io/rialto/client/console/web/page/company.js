@@ -6,13 +6,14 @@ import { companyOf, pollPrices, priceSeries, shownPrice } from "./companies.js";
 import { now } from "./contest.js";
 import { symbolFault } from "./estimate.js";
 import { whole } from "./figures.js";
+import { allOpenOrders } from "./open-orders.js";
 import { forget } from "./orders.js";
 import { simulatedTag } from "./price-source.js";
 import { haltNotice } from "./prices.js";
 import { amountOf, divided, dollars, percentOf, priceAge, signed } from "./profit.js";
 import { dayChange, rangeChoice, seriesChart } from "./series-chart.js";
 import { NEW_TICKET, change, state } from "./state.js";
-import { heldSpelling, typedSymbol } from "./stocks.js";
+import { heldSpelling, stockOf, typedSymbol } from "./stocks.js";
 import { showTicket, unwatch, watch, watched } from "./watchlist.js";
 
 /** @param {string} symbol */
@@ -71,6 +72,7 @@ export function companyPage(symbol) {
  */
 function position(symbol, price) {
   const held = state.account?.holdings.find((holding) => holding.symbol === heldSpelling(symbol));
+  const open = allOpenOrders().filter((each) => stockOf(each.symbol) === stockOf(symbol));
   /** @param {string} side */
   const order = (side) => {
     forget("ticket");
@@ -85,6 +87,7 @@ function position(symbol, price) {
     <div>
       <h3 id="position">${state.person === "" || state.person === state.who?.user ? "Your position" : `Position of ${state.person}`}</h3>
       ${held ? figures(held, price) : html`<p class="faint">${state.person === "" || state.isAccountThere ? `No shares of ${symbol}.` : "Reading the account…"}</p>`}
+      ${open.length > 0 ? html`<p class="waiting">Not filled yet: ${open.length > 1 ? `${open.length} orders` : open[0].name}.</p>` : ""}
     </div>
     ${mayTrade()
       ? html`<div class="deal">

@@ -56,7 +56,8 @@ function overview() {
   const sectors = [...new Set(all.map(({ sector }) => sector))];
   const shown = sectors.includes(state.sector) ? [state.sector] : sectors;
   const within = (/** @type {string} */ sector) => all.filter((company) => company.sector === sector);
-  const fault = directory().fault || (all.length > 0 && pollPrices(shown.length === 1 ? within(shown[0]).map(({ symbol }) => symbol) : []).fault);
+  const prices = all.length > 0 ? pollPrices(shown.length === 1 ? within(shown[0]).map(({ symbol }) => symbol) : []) : null;
+  const fault = directory().fault || prices?.fault || (prices?.value?.isIncomplete && "the price source does not answer");
   return html`<div class="trading exchange">
     <div class="market-head"><h2>Market ${simulatedTag()}</h2> ${searchField()}</div>
     <div class="chips" role="group" aria-label="Sector">

@@ -22,6 +22,11 @@ const REQUEST_CENTS = 5;
 let lastSource = "";
 let lastModel = "";
 
+/** Only the leader's status names them, but any node's prices do. @param {string} name @param {string} priceModel */
+export function learnSource(name, priceModel) {
+  if (lastSource === "" && name) [lastSource, lastModel] = [name, priceModel];
+}
+
 function source() {
   lastSource = state.frames.at(-1)?.prices?.source || lastSource;
   return NAMES.get(lastSource) ?? lastSource;

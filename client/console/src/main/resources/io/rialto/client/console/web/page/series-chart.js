@@ -54,9 +54,21 @@ export const daySpan = () => (isMarketModel() ? "in 24 hours" : "since the previ
 export const dayChange = (price) =>
   price?.previousCents ? html`${signed(BigInt(price.cents - price.previousCents))} (${dayPercent(price)}) <span class="faint">${daySpan()}</span>` : "";
 
+/** The browser's tab keeps it for a reload, if it may. @param {string} [chosen] */
+function keepRange(chosen) {
+  try {
+    if (chosen) sessionStorage.setItem("range", chosen);
+    return sessionStorage.getItem("range") ?? state.range;
+  } catch {
+    return chosen ?? state.range;
+  }
+}
+
+state.range = keepRange();
+
 export const rangeChoice = () =>
   html`<div class="ranges" role="group" aria-label="Range">
-    ${Object.entries(RANGES).map(([range, name]) => html`<button aria-pressed=${state.range === range} @click=${() => change({ range })}>${name}</button>`)}
+    ${Object.entries(RANGES).map(([range, name]) => html`<button aria-pressed=${state.range === range} @click=${() => change({ range: keepRange(range) })}>${name}</button>`)}
   </div>`;
 
 /** @param {string} symbol @param {number} [version] another one reads the prices at once */
