@@ -277,6 +277,19 @@ class MarketPageTest {
   }
 
   @Test
+  void matchesAppearAlsoAfterThePageHasStoppedWaitingForThem() {
+    List<Route> held = holdSearches();
+    openTicket();
+    field.fill("walt dis");
+    page.waitForCondition(() -> held.size() == 1);
+    page.getByText("The search does not answer").waitFor();
+
+    held.get(0).resume();
+
+    assertThat(options).hasText(new String[] {"DIS Walt Disney"});
+  }
+
+  @Test
   void aFailedSearchBlocksNoOrder() {
     List<Route> held = holdSearches();
     openTicket();

@@ -14,7 +14,7 @@ import { stockOf, typedSymbol } from "./stocks.js";
 
 const DEBOUNCE_MILLIS = 120;
 
-/** A search that takes longer has failed, so that it holds up no order. A failed one is not repeated sooner. */
+/** A search that takes longer holds up no order, but its matches still appear. A failed one is not repeated sooner. */
 const PATIENCE_MILLIS = 5_000;
 
 /** As in SearchCompaniesRequest. */
@@ -40,13 +40,15 @@ function obvious({ text, options: [first] }) {
 /** @param {string} text @returns {Promise<Matches>} */
 async function find(text) {
   const symbol = typedSymbol(text);
-  const isSymbol = symbolFault(symbol) === "";
-  const namesExchange = isSymbol && stockOf(symbol) !== symbol.replace(/[.:/-]+/gu, ".");
-  const late = new Promise((/** @type {(none: null) => void} */ done) => setTimeout(done, PATIENCE_MILLIS, null));
-  const found = await Promise.race([searchCompanies(namesExchange ? stockOf(symbol) : text.trim().replace(/^\$/u, "")).catch(() => null), late]);
-  /** @type {Option[]} */
+  const namesExchange = symbolFault(symbol) === "" && stockOf(symbol) !== symbol.replace(/[.:/-]+/gu, ".");
+  return matchesOf(text, await searchCompanies(namesExchange ? stockOf(symbol) : text.trim().replace(/^\$/u, "")).catch(() => null));
+}
+
+/** @param {string} text @param {Option[] | null} found null without an answer @returns {Matches} */
+function matchesOf(text, found) {
+  const symbol = typedSymbol(text);
   const options = (found ?? []).filter((company) => symbolFault(company.symbol) === "");
-  if (isSymbol && !options.some((option) => isTicker(option, text))) options.push({ symbol, name: "" });
+  if (symbolFault(symbol) === "" && !options.some((option) => isTicker(option, text))) options.push({ symbol, name: "" });
   return { text, options, hasFailed: found === null };
 }
 
@@ -126,10 +128,16 @@ export class CompanySearch {
   #search() {
     clearTimeout(this.#timer);
     if (this.#asked?.text === this.#text) return this.#asked.matches;
-    const asked = { text: this.#text, matches: find(this.#text) };
+    const text = this.#text;
+    const found = find(text);
+    /** @type {Promise<Matches>} */
+    const late = new Promise((done) => setTimeout(done, PATIENCE_MILLIS, matchesOf(text, null)));
+    const asked = { text, matches: Promise.race([found, late]) };
     this.#asked = asked;
-    void asked.matches.then((matches) => {
+    void late.then((matches) => this.#asked === asked && asked.matches !== found && this.#show(matches));
+    void found.then((matches) => {
       if (this.#asked !== asked) return;
+      asked.matches = found;
       this.#show(matches);
       if (matches.hasFailed) setTimeout(() => this.#asked === asked && (this.#asked = null), PATIENCE_MILLIS);
     });
