@@ -18,6 +18,7 @@ from ._desk import Desk
 from ._endpoints import EndpointRing
 from ._gevent import cooperate_with_gevent
 from ._identity import Credentials, Identity
+from ._integers import whole
 from ._member_watch import MemberWatch
 from ._methods import LOG_IN, LOG_IN_WITH_CERTIFICATE, SUMMARY
 from ._process import OwningProcess
@@ -224,9 +225,8 @@ class Client:
         limit: int = 0,
     ) -> T:
         self._process.require()
-        for value in (amount_cents, limit, shares, order):
-            if not isinstance(value, int) or isinstance(value, bool):
-                raise TypeError(f"amounts and prices are whole cents (int), as shares and ids are whole, not {value!r}")
+        rule = "amounts and prices are whole cents (int), as shares and ids are whole"
+        amount_cents, limit, shares, order = (whole(value, rule) for value in (amount_cents, limit, shares, order))
         command = trading.Command(
             kind=trading.CommandKind.Name(kind),
             user=user,

@@ -10,6 +10,7 @@ from . import _limits
 from ._contract import calls_pb2 as calls
 from ._contract.trading_pb2 import OK, UNAVAILABLE
 from ._desk import rejection
+from ._integers import whole, whole_or_none
 from ._typed_calls import TypedCalls
 from .errors import EventGapError, RejectedError, RetryError
 from .resources import (
@@ -64,10 +65,10 @@ class Trading:
             client_id=client_id,
             symbol=symbol,
             side=side,
-            shares=_whole(shares),
+            shares=whole(shares),
             type=type,
-            price_cents=_whole(price_cents),
-            expires_millis=_whole(expires_millis),
+            price_cents=whole(price_cents),
+            expires_millis=whole(expires_millis),
         )
         return self._change_order(user, request)
 
@@ -131,7 +132,7 @@ class Trading:
 
         A node of 0.4.0 rejects this call, `companies` and `price_series` with INVALID_ARGUMENT.
         """
-        return _companies(self._query(calls.SearchCompaniesRequest(text=text, limit=_whole(limit)), calls.CompanyList))
+        return _companies(self._query(calls.SearchCompaniesRequest(text=text, limit=whole(limit)), calls.CompanyList))
 
     def companies(self, symbols: Iterable[str] | None = None) -> CompanyList:
         """The names and prices of at most 200 symbols, or of all shipped companies by sector. It fetches no quote."""
@@ -150,7 +151,7 @@ class Trading:
         An end of 0, or in the future, means now. With 0, a range that would be empty ends at the newest price.
         `points()` of the result makes one list of the prices.
         """
-        request = calls.GetPriceSeriesRequest(symbol=symbol, range=range, until_millis=_whole(until_millis))
+        request = calls.GetPriceSeriesRequest(symbol=symbol, range=range, until_millis=whole(until_millis))
         read = self._query(request, calls.PriceSeries)
         lists = {
             origin: tuple(_read(PricePoint, each, origin=origin) for each in getattr(read, origin))
@@ -191,18 +192,18 @@ class Trading:
             if not (current.opens_millis or current.closes_millis or current.daily_closing):
                 opens_millis = closes_millis = daily_closing = None
         request = calls.SetRulesRequest(
-            client_id_retention_millis=_whole_or_none(client_id_retention_millis),
+            client_id_retention_millis=whole_or_none(client_id_retention_millis),
             deposits=deposits,
-            starting_cash_cents=_whole_or_none(starting_cash_cents),
+            starting_cash_cents=whole_or_none(starting_cash_cents),
             fills=fills,
-            minimum_price_cents=_whole_or_none(minimum_price_cents),
-            halt_on_move_percent=_whole_or_none(halt_on_move_percent),
+            minimum_price_cents=whole_or_none(minimum_price_cents),
+            halt_on_move_percent=whole_or_none(halt_on_move_percent),
             ranking=ranking,
-            market_order_wait_millis=_whole_or_none(market_order_wait_millis),
-            source_delay_millis=_whole_or_none(source_delay_millis),
-            price_interval_millis=_whole_or_none(price_interval_millis),
-            opens_millis=_whole_or_none(opens_millis),
-            closes_millis=_whole_or_none(closes_millis),
+            market_order_wait_millis=whole_or_none(market_order_wait_millis),
+            source_delay_millis=whole_or_none(source_delay_millis),
+            price_interval_millis=whole_or_none(price_interval_millis),
+            opens_millis=whole_or_none(opens_millis),
+            closes_millis=whole_or_none(closes_millis),
             daily_closing=daily_closing,
         )
         return _read(Rules, self._command_once(user, request, calls.Rules))
@@ -245,7 +246,7 @@ class Trading:
             raise TypeError("leave_out and put_back are lists of names, not one name")
         request = calls.CorrectRankingRequest(accept=accept, leave_out=leave_out, put_back=put_back)
         for symbol, cents in (prices_cents or {}).items():
-            request.prices.add(symbol=symbol, price_cents=_whole(cents))
+            request.prices.add(symbol=symbol, price_cents=whole(cents))
         self._command_once(user, request, calls.Closing)
 
     def halts(self) -> Iterator[Halt]:
@@ -272,15 +273,15 @@ class Trading:
         request = calls.SplitSymbolRequest(
             client_id=client_id,
             symbol=symbol,
-            new_shares=_whole(new_shares),
-            old_shares=_whole(old_shares),
-            price_cents=_whole(price_cents),
+            new_shares=whole(new_shares),
+            old_shares=whole(old_shares),
+            price_cents=whole(price_cents),
         )
         return self._act(user, request)
 
     def settle(self, user: str, symbol: str, price_cents: int, *, client_id: str) -> Action:
         """Begins to turn a delisted symbol's shares into cash, like `split`. The price may be 0."""
-        request = calls.SettleSymbolRequest(client_id=client_id, symbol=symbol, price_cents=_whole(price_cents))
+        request = calls.SettleSymbolRequest(client_id=client_id, symbol=symbol, price_cents=whole(price_cents))
         return self._act(user, request)
 
     def actions(self) -> Iterator[Action]:
@@ -314,7 +315,7 @@ class Trading:
         raise rejected
 
     def _transfer(self, user: str, kind: str, cents: int, client_id: str, memo: str) -> Transfer:
-        request = calls.MakeTransferRequest(client_id=client_id, type=kind, amount_cents=_whole(cents), memo=memo)
+        request = calls.MakeTransferRequest(client_id=client_id, type=kind, amount_cents=whole(cents), memo=memo)
         reply = self._calls.command(user, request)
         made = calls.TransferReply.FromString(reply.body).transfer
         transfer = _read(Transfer, made, duplicate=reply.duplicate, warning=reply.warning)
@@ -343,16 +344,6 @@ class Trading:
             gap.cursor = body.cursor
         rejected.detail = reply.reason
         raise rejected
-
-
-def _whole(value: int) -> int:
-    if not isinstance(value, int) or isinstance(value, bool):
-        raise TypeError(f"cents, shares and milliseconds are whole numbers (int), not {value!r}")
-    return value
-
-
-def _whole_or_none(value: int | None) -> int | None:
-    return None if value is None else _whole(value)
 
 
 def _filter(value: str | None) -> str:
