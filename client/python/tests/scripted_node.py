@@ -57,6 +57,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.members: list[str] = []
         self.status_tokens: list[str] = []
         self._status_asked = threading.Condition()
+        self.new_passwords: list[access_pb2.SetPasswordRequest] = []
         self._lock = threading.Lock()
         self._server = grpc.server(futures.ThreadPoolExecutor(max_workers=8))
         services: list[Callable[[Any, Any], None]] = [
@@ -152,6 +153,10 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
 
     def LogIn(self, request: access_pb2.LogInRequest, context: Any) -> access_pb2.LogInReply:
         return self.log_ins.popleft()
+
+    def SetPassword(self, request: access_pb2.SetPasswordRequest, context: Any) -> access_pb2.AccessReply:
+        self.new_passwords.append(request)
+        return access_pb2.AccessReply()
 
     def _name_leader(self, context: Any) -> None:
         if self.leader:

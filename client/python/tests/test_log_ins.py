@@ -54,3 +54,25 @@ def test_a_token_is_shown_as_it_is_and_stays_out_of_what_is_printed(start_node: 
     assert "rialto_1" not in repr(log_in)
     connect(node, token=log_in.token).add("alice", 1)
     assert node.tokens == ["Bearer rialto_1"]
+
+
+@pytest.mark.parametrize("saved", ["rialto_1\n", "\ufeffrialto_1\r\n", " \ufeff\trialto_1\u00a0"])
+def test_secrets_from_files_are_stripped_and_passwords_stay_exact(
+    start_node: StartNode, connect: Connect, saved: str
+) -> None:
+    node = start_node()
+    client = connect(node, token=saved)
+    client.add("alice", 1)
+    assert node.tokens == ["Bearer rialto_1"]
+    client.access.set_password("alice", saved, old_password=saved, code=saved)
+    (sent,) = node.new_passwords
+    assert (sent.code, sent.old_password, sent.new_password) == ("rialto_1", saved, saved)
+
+
+@pytest.mark.parametrize("token", ["s3cr\net", "s3cr\0", "s3cr\x7f", "s3cr\u00e9t", "s3cr" * 1025, b"s3cr"], ids=len)
+def test_a_token_that_no_header_can_hold_is_refused_unquoted(
+    start_node: StartNode, connect: Connect, token: str | bytes
+) -> None:
+    with pytest.raises((ValueError, TypeError), match="a token") as refusal:
+        connect(start_node(), token=token)
+    assert "s3cr" not in str(refusal.value)

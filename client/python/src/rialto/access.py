@@ -22,6 +22,7 @@ from ._methods import (
 )
 from ._process import OwningProcess
 from ._retries import Calls
+from ._secrets import stripped
 from .codes import ResultCode, Role
 from .errors import RejectedError, RetryError, RialtoError
 
@@ -74,7 +75,9 @@ class Access:
 
     def set_password(self, user: str, new_password: str, *, old_password: str = "", code: str = "") -> None:
         """Sets a password for the old one, or for a code that an administrator gave. All log-ins of the user end."""
-        request = access.SetPasswordRequest(user=user, old_password=old_password, code=code, new_password=new_password)
+        request = access.SetPasswordRequest(
+            user=user, old_password=old_password, code=stripped(code or ""), new_password=new_password
+        )
         self._call(self._anybody, SET_PASSWORD, request)
 
     def put_user(

@@ -23,6 +23,7 @@ from ._member_watch import MemberWatch
 from ._methods import LOG_IN, LOG_IN_WITH_CERTIFICATE, SUMMARY
 from ._process import OwningProcess
 from ._retries import Calls, require_small
+from ._secrets import checked_token
 from ._seen_log import SeenLog
 from ._sessions import Sessions
 from ._silence_watch import watch_silence
@@ -70,13 +71,15 @@ class Client:
 
         With `user` and `password` the client logs in by itself, and again whenever that is needed. With `user` alone it
         shows the certificate in the folder `tls`. `token` is a log-in that somebody else has made, for as long as it
-        counts. An open cluster needs none of them.
+        counts. An open cluster needs none of them. White space and byte order marks around a token are ignored; one
+        that a header cannot hold raises ValueError.
 
         `tls`: a folder with the cluster's nodes-ca.crt, and client.crt and client.key if the client has a certificate;
         raises OSError if they cannot be read. Without it, plain text is spoken.
         """
         if not deadline_seconds > 0:
             raise ValueError(f"the deadline must be positive, not {deadline_seconds}")
+        token = checked_token(token)
         if token and user:
             raise ValueError("either a token or a user, not both")
         if password and not user:

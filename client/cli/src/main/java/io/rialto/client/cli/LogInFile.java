@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.files.DurableFiles;
+import io.rialto.proto.shape.SecretText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -81,20 +82,28 @@ public final class LogInFile {
   String token(String user) throws IOException {
     String given = System.getenv(VARIABLE);
     if (user == null && given != null) {
-      return given;
+      return checked(given, VARIABLE);
     }
     for (ObjectNode kept : newestFirst()) {
       String whose = user == null ? kept.path(LATEST).asText() : storedName(kept, user);
       String token = kept.path(TOKENS).path(whose).asText();
       // After a logout, nobody else's login takes its place.
       if (user == null || !token.isEmpty()) {
-        return token;
+        return checked(token, "the stored login of " + whose);
       }
     }
     if (user != null) {
       throw new IOException(user + " has not logged in: ./rialto login " + user);
     }
     return "";
+  }
+
+  private static String checked(String token, String source) throws IOException {
+    try {
+      return SecretText.checkedToken(token);
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException(source + ": " + malformed.getMessage(), malformed);
+    }
   }
 
   /** Logins ignore case, and are stored under the user's exact name. */
@@ -160,11 +169,12 @@ public final class LogInFile {
 
   private static ObjectNode read(Path file) throws IOException {
     try {
-      return JSON.readValue(Files.readString(file), ObjectNode.class);
+      return JSON.readValue(SecretText.stripped(Files.readString(file)), ObjectNode.class);
     } catch (NoSuchFileException none) {
       return JSON.createObjectNode();
     } catch (JacksonException damaged) {
-      throw new IOException(file + " is damaged: delete it, and log in again", damaged);
+      // The parser's message can quote a token, so it is not kept as the cause.
+      throw new IOException(file + " is damaged: delete it, and log in again");
     }
   }
 

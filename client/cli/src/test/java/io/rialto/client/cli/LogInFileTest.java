@@ -55,6 +55,30 @@ class LogInFileTest {
   }
 
   @Test
+  void aFileThatAnEditorSavedIsRead() throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder()).resolve("a_1.json"),
+        "\ufeff{\"latest\": \"root\", \"tokens\": {\"root\": \" secret\\n\"}}\r\n");
+
+    assertThat(at("a:1").token(null)).isEqualTo("secret");
+  }
+
+  @Test
+  void aDamagedTokenOrFileIsReportedWithoutTheToken() throws IOException {
+    at("a:1").put("root", "s3cr\net");
+    assertThatIOException()
+        .isThrownBy(() -> at("a:1").token(null))
+        .withMessageContaining("the stored login of root")
+        .withMessageNotContaining("s3cr");
+
+    Files.writeString(folder().resolve("a_1.json"), "s3cret");
+    assertThatIOException()
+        .isThrownBy(() -> at("a:1").token(null))
+        .withMessageNotContaining("s3cr")
+        .withNoCause();
+  }
+
+  @Test
   void aLoginUnderAClusterIdIsNotSentToEndpoints() throws IOException {
     LogInFile.of("rialto").put("root", "secret");
 

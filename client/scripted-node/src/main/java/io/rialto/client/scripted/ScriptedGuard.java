@@ -16,6 +16,7 @@ import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.Role;
+import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
@@ -39,6 +40,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
 
   /** Answers to PutUser and Close, in their order; without one the answer is lost. */
   public final Queue<ResultCode> answers = new ConcurrentLinkedQueue<>();
+
+  /** Calls of SetPassword, all of which succeed. */
+  public final Queue<SetPasswordRequest> newPasswords = new ConcurrentLinkedQueue<>();
 
   /** What ListUsers answers. */
   public volatile List<UserEntry> users = List.of();
@@ -84,6 +88,13 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
       reply.setUser("scripted").setRole(Role.TRADER);
     }
     response.onNext(who == null ? reply.build() : who);
+    response.onCompleted();
+  }
+
+  @Override
+  public void setPassword(SetPasswordRequest request, StreamObserver<AccessReply> response) {
+    newPasswords.add(request);
+    response.onNext(AccessReply.getDefaultInstance());
     response.onCompleted();
   }
 

@@ -21,7 +21,9 @@ import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.RevokeInvitationRequest;
 import io.rialto.proto.access.RevokeKeyRequest;
+import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
@@ -166,7 +168,7 @@ public final class AccessClient implements AutoCloseable {
     return call(
         InvitationsGrpc.getAcceptInvitationMethod(),
         AcceptInvitationRequest.newBuilder()
-            .setSecret(secret)
+            .setSecret(SecretText.stripped(secret))
             .setUser(user)
             .setPassword(password)
             .build());
@@ -184,9 +186,10 @@ public final class AccessClient implements AutoCloseable {
    */
   public <Q, R extends Message> R call(MethodDescriptor<Q, R> method, Q request) {
     CompletableFuture<RetryingCall.Ending<R>> ended = new CompletableFuture<>();
+    Q sent = withStrippedCode(request);
     wires.call(
         method,
-        () -> request,
+        () -> sent,
         new CodeReading<>(REPEATABLE.contains(method), ended),
         options.deadlineNanos(),
         ended::complete);
@@ -200,6 +203,13 @@ public final class AccessClient implements AutoCloseable {
     } catch (ExecutionException failed) {
       throw new IllegalStateException("a call ends, whatever happens", failed);
     }
+  }
+
+  @SuppressWarnings("unchecked") // The copy is of the request's own class.
+  private static <Q> Q withStrippedCode(Q request) {
+    return request instanceof SetPasswordRequest change
+        ? (Q) change.toBuilder().setCode(SecretText.stripped(change.getCode())).build()
+        : request;
   }
 
   private static <R extends Message> R reply(

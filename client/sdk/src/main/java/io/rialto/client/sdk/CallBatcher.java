@@ -46,6 +46,12 @@ final class CallBatcher {
       Consumer<Consumer<UnaryCall.Answer<R>>> sendAlone,
       Consumer<UnaryCall.Answer<R>> whenDone) {
 
+    /** Without the token and the request, which can hold a password. */
+    @Override
+    public String toString() {
+      return method.getFullMethodName();
+    }
+
     /** Runs {@code answered} before the caller learns the answer. */
     void alone(Runnable answered) {
       sendAlone.accept(

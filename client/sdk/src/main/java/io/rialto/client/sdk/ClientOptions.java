@@ -63,7 +63,9 @@ public record ClientOptions(
   /**
    * All calls are those of a user who has logged in, for as long as that log-in counts.
    *
-   * @param token as {@link AccessClient} gives it; empty for nobody
+   * @param token as {@link AccessClient} gives it; empty for nobody. White space and byte order
+   *     marks around it are ignored.
+   * @throws IllegalArgumentException if a header cannot hold the token
    */
   public ClientOptions withToken(String token) {
     return with(new Credentials(token, "", ""));

@@ -1,5 +1,7 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.shape.SecretText;
+
 /**
  * Who a client is: somebody who has logged in, somebody whom it logs in itself, or nobody.
  *
@@ -11,6 +13,15 @@ package io.rialto.client.sdk;
 public record Credentials(String token, String user, String password) {
 
   static final Credentials NONE = new Credentials("", "", "");
+
+  /**
+   * Strips the token of white space and byte order marks. The password stays exact.
+   *
+   * @throws IllegalArgumentException if a header cannot hold the token
+   */
+  public Credentials {
+    token = SecretText.checkedToken(token);
+  }
 
   boolean areNone() {
     return token.isEmpty() && user.isEmpty();

@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.shape.SecretText;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
  * A connection for a server that acts for many users: each call carries its caller's token, and all
  * share the connections and two threads. It has no session and no rights of its own. Thread-safe.
  *
- * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's. Where those
+ * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's, and one that a header cannot hold is a failed login. Where those
  * would block, a command is refused.
  */
 public final class GatewayClient implements AutoCloseable {
@@ -126,7 +127,7 @@ public final class GatewayClient implements AutoCloseable {
 
   private CompletableFuture<CommandResult> send(String token, String requestId, Command command) {
     return commands.send(
-        new Wires(wires, token), unknownRequests, requestId, command, options.deadlineNanos());
+        wiresOf(token), unknownRequests, requestId, command, options.deadlineNanos());
   }
 
   /** See {@link RialtoClient#summary}. All callers share one session for {@code SESSION} reads. */
@@ -152,7 +153,7 @@ public final class GatewayClient implements AutoCloseable {
   public CompletableFuture<QueryReply> query(
       String token, Message query, Consistency consistency, Duration wait) {
     QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
-    return new WaitingQuery(new Wires(wires, token), options, read, wait, resultThread).start();
+    return new WaitingQuery(wiresOf(token), options, read, wait, resultThread).start();
   }
 
   /** Whose token it is; empty if it is nobody's, or if no node tells by the deadline. */
@@ -187,13 +188,17 @@ public final class GatewayClient implements AutoCloseable {
       String token, DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
       throws IOException {
     resultThread.refuseToBlock();
-    return new StreamedReads(new Wires(wires, token), options.deadlineNanos())
+    return new StreamedReads(wiresOf(token), options.deadlineNanos())
         .dumpLog(request, header, out);
   }
 
   /** Users and logins, with a token's rights; it ends with this client. */
   public AccessClient access(String token) {
-    return AccessClient.within(options, new Wires(wires, token));
+    return AccessClient.within(options, wiresOf(token));
+  }
+
+  private Wires wiresOf(String token) {
+    return new Wires(wires, SecretText.forwardedToken(token));
   }
 
   private <Q, R, T> CompletableFuture<T> call(
@@ -203,7 +208,7 @@ public final class GatewayClient implements AutoCloseable {
       RetryingCall.Reading<R> reading,
       Function<RetryingCall.Ending<R>, T> result) {
     ResultFuture<T> future = new ResultFuture<>(resultThread);
-    new Wires(wires, token)
+    wiresOf(token)
         .call(
             method,
             request,

@@ -10,6 +10,7 @@ import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.CommandResult.Kind;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.PutUserRequest;
+import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
@@ -149,5 +150,45 @@ class LogInTest {
         .contains("alice")
         .doesNotContain(PASSWORD);
     assertThat(options().withToken("rialto_secret").toString()).doesNotContain("rialto_secret");
+  }
+
+  @Test
+  void aTokenFromAFileWorksInAClientAndInAGateway() {
+    try (GatewayClient gateway = GatewayClient.connect(options(), ReadPreference.VOTERS)) {
+      String saved = "\ufeff" + gateway.access("").logIn("alice", PASSWORD).getToken() + "\r\n";
+      assertThat(gateway.userOf(saved).join()).isEqualTo("scripted");
+      try (RialtoClient client = new VirtualClients(node).connect(options().withToken(saved))) {
+        assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
+      }
+    }
+  }
+
+  @Test
+  void aTokenThatNoHeaderCanHoldIsRefusedByAClientAndIsAFailedLoginInAGateway() {
+    String bad = "s3cr\net";
+    assertThatThrownBy(() -> options().withToken(bad))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageNotContaining("s3cr");
+    try (GatewayClient gateway = GatewayClient.connect(options(), ReadPreference.VOTERS)) {
+      assertThat(gateway.summary(bad, "alice", Consistency.STRICT).join().getCode())
+          .isEqualTo(ResultCode.NOT_LOGGED_IN);
+    }
+  }
+
+  @Test
+  void aCodeIsStrippedAndPasswordsStayExact() {
+    String saved = "\ufeffABCD-EFGH\n";
+    SetPasswordRequest given =
+        SetPasswordRequest.newBuilder()
+            .setCode(saved)
+            .setOldPassword(saved)
+            .setNewPassword(saved)
+            .build();
+    try (RialtoClient client = new VirtualClients(node).connect(options())) {
+      client.access().call(AccessGrpc.getSetPasswordMethod(), given);
+    }
+    assertThat(node.guard.newPasswords)
+        .containsExactly(given.toBuilder().setCode("ABCD-EFGH").build());
+    assertThat(options().withLogIn("alice", saved).credentials().password()).isEqualTo(saved);
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.client.console.web;
 
+import io.rialto.proto.shape.SecretText;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.server.Request;
@@ -41,6 +42,7 @@ public final class LogInCookie {
             cookie -> isKnown ? cookie.getName().equals(name) : cookie.getName().startsWith(name))
         .map(HttpCookie::getValue)
         .findFirst()
+        .map(SecretText::forwardedToken)
         .orElse("");
   }
 

@@ -54,6 +54,12 @@ public final class PageCalls {
    */
   public record Question(ObjectNode body, String token, String address) {
 
+    /** Without the token and the body, which can hold secrets. */
+    @Override
+    public String toString() {
+      return "a question from " + address;
+    }
+
     /** A text of the question; empty if it is not there. */
     public String text(String name) {
       return body.path(name).asText("");
@@ -72,6 +78,13 @@ public final class PageCalls {
    * @param isRead whether nothing was changed, so that a large answer can be refused
    */
   public record Answer(JsonNode body, String token, long tokenSeconds, boolean isRead) {
+
+    /** Without the token and the body, which can hold secrets. */
+    @Override
+    public String toString() {
+      return "an answer";
+    }
+
     public Answer(JsonNode body, String token, long tokenSeconds) {
       this(body, token, tokenSeconds, false);
     }
