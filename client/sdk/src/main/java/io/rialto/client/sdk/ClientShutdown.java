@@ -5,7 +5,8 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * Ends a {@link RialtoClient} that is closed or whose loop has failed: first what is in flight,
- * then the session (unless the loop failed), then the connections. Thread-safe.
+ * then the session (unless the loop failed), then the connections. Results are delivered meanwhile.
+ * Thread-safe.
  */
 final class ClientShutdown {
 
@@ -22,11 +23,18 @@ final class ClientShutdown {
     this.submissions = submissions;
   }
 
+  /** Until when a close that begins now waits for results: as long as for the session's end. */
+  static long deadlineNanos(Wires wires) {
+    return wires.now() + ClientLimits.END_SESSION_MILLIS_MAX * Wires.NANOS_PER_MILLI;
+  }
+
   void close() {
+    long deadlineNanos = deadlineNanos(wires);
     beginClose();
     ended.join();
     try {
       disconnected.get();
+      submissions.resultThread().awaitDelivery(deadlineNanos);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException failed) {

@@ -1,12 +1,12 @@
 package io.rialto.client.sdk;
 
-import io.rialto.proto.shape.SecretText;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,8 +32,8 @@ import java.util.function.Supplier;
  * A connection for a server that acts for many users: each call carries its caller's token, and all
  * share the connections and two threads. It has no session and no rights of its own. Thread-safe.
  *
- * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's, and one that a header cannot hold is a failed login. Where those
- * would block, a command is refused.
+ * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's, and one that
+ * a header cannot hold is a failed login. Where those would block, a command is refused.
  */
 public final class GatewayClient implements AutoCloseable {
   private final ClientOptions options;
@@ -188,8 +190,7 @@ public final class GatewayClient implements AutoCloseable {
       String token, DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
       throws IOException {
     resultThread.refuseToBlock();
-    return new StreamedReads(wiresOf(token), options.deadlineNanos())
-        .dumpLog(request, header, out);
+    return new StreamedReads(wiresOf(token), options.deadlineNanos()).dumpLog(request, header, out);
   }
 
   /** Users and logins, with a token's rights; it ends with this client. */
@@ -218,9 +219,22 @@ public final class GatewayClient implements AutoCloseable {
     return future;
   }
 
-  /** What is in flight ends at once: as retry if it was never sent, else as unknown. */
+  /**
+   * What is in flight ends at once: as retry if it was never sent, else as unknown. It waits for
+   * the results' continuations as {@link RialtoClient#close} does.
+   */
   @Override
   public void close() {
+    long deadlineNanos = ClientShutdown.deadlineNanos(wires);
     wires.shutDown();
+    CountDownLatch ended = new CountDownLatch(1);
+    wires.loop().execute(ended::countDown);
+    try {
+      if (ended.await(deadlineNanos - wires.now(), TimeUnit.NANOSECONDS)) {
+        resultThread.awaitDelivery(deadlineNanos);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

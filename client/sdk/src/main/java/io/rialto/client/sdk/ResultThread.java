@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -28,6 +29,10 @@ final class ResultThread {
 
   private final AtomicBoolean watched = new AtomicBoolean();
   private final Set<Thread> standIns = ConcurrentHashMap.newKeySet();
+
+  /** Those that run results now, also after another has taken over. Its monitor tells of an end. */
+  private final Set<Thread> draining = ConcurrentHashMap.newKeySet();
+
   private final Runnable afterSome;
   private final Scheduler scheduler;
 
@@ -67,6 +72,27 @@ final class ResultThread {
     results.add(task);
     wake();
     watch();
+  }
+
+  /**
+   * Waits until no result waits and no continuation runs, or until a deadline on the scheduler's
+   * clock. It runs none itself, because one may block for good. In a continuation, which would wait
+   * for itself, it returns at once.
+   */
+  void awaitDelivery(long deadlineNanos) throws InterruptedException {
+    if (isCurrent() || draining.contains(Thread.currentThread())) {
+      return;
+    }
+    synchronized (draining) {
+      // In this order: a thread is listed before it takes a result.
+      while (!results.isEmpty() || !draining.isEmpty()) {
+        long leftNanos = deadlineNanos - scheduler.clock().nanoTime();
+        if (leftNanos <= 0) {
+          return;
+        }
+        TimeUnit.NANOSECONDS.timedWait(draining, leftNanos);
+      }
+    }
   }
 
   private void wake() {
@@ -115,12 +141,17 @@ final class ResultThread {
     /** What throws is the caller's own affair: the results behind it are not lost. */
     @Override
     public void run() {
+      draining.add(Thread.currentThread());
       try {
         while (isInCharge() && !results.isEmpty()) {
           runSome();
         }
       } finally {
         current.compareAndSet(this, null);
+        synchronized (draining) {
+          draining.remove(Thread.currentThread());
+          draining.notifyAll();
+        }
         wake();
       }
     }

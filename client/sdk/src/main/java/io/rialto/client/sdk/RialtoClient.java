@@ -423,8 +423,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
   /**
    * Ends everything. What is in flight ends at once: as retry if it was never sent, else as
    * unknown. The session ends too, which makes room for another, unless one of its outcomes is
-   * unknown: that can still be resolved. This takes a second at most; a caller that is interrupted
-   * does not wait for it.
+   * unknown: that can still be resolved. It then waits for the results' continuations, unless it is
+   * called in one. This takes a second at most; a caller that is interrupted does not wait for it.
    */
   @Override
   public void close() {

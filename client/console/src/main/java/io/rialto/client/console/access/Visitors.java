@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -187,11 +188,17 @@ public final class Visitors implements AutoCloseable {
 
   /** What is under way ends. */
   @Override
-  public synchronized void close() {
+  public void close() {
     quick.shutdownNow();
     slow.shutdownNow();
     logins.shutdownNow();
-    visits.values().forEach(visit -> visit.client.close());
+    // Without the lock: a client waits for its continuations, and they need it to leave.
+    takeVisits().forEach(visit -> visit.client.close());
+  }
+
+  private synchronized List<Visit> takeVisits() {
+    List<Visit> all = List.copyOf(visits.values());
     visits.clear();
+    return all;
   }
 }
