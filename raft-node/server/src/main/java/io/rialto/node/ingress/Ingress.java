@@ -127,10 +127,9 @@ public final class Ingress implements AutoCloseable {
     List<BindableService> services = new ArrayList<>(added);
     services.add(trading);
     services.add(access.service(reads, scans, archive));
-    services.add(access.invitations(reads, readThreads.points()));
-    services.add(new ApiKeyService(machine, access.operations(), reads, readThreads.points()));
-    services.add(
-        new ArchiveService(archive, reporter, access.operations(), scans, readThreads.scans()));
+    services.add(access.invitations(reads, readThreads));
+    services.add(new ApiKeyService(machine, access.operations(), reads, readThreads));
+    services.add(new ArchiveService(archive, reporter, access.operations(), scans, readThreads));
     services.add(new PeerService(machine, sequencer, leaders, options.clock(), access.hashing()));
     port.serve(peers, access, services);
   }

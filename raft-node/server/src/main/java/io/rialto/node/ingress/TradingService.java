@@ -11,6 +11,7 @@ import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.reads.AuditDump;
+import io.rialto.node.ingress.reads.ReadCaller;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.ingress.reads.Reads;
@@ -233,9 +234,11 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       return;
     }
     Identity identity = Authentication.identity();
-    reads
-        .whenApplied(request.getUpToLogIndex())
-        .thenRunAsync(() -> dump(request, identity, readiness, call), threads.scans())
+    threads
+        .scan(
+            ReadCaller.current(),
+            reads.whenApplied(request.getUpToLogIndex()),
+            () -> dump(request, identity, readiness, call))
         .whenComplete(
             (ignored, failure) -> {
               if (failure != null) {

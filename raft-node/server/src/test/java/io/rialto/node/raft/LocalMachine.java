@@ -52,6 +52,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private volatile boolean logShowsOpen;
   private volatile Optional<HashDispute> dispute = Optional.empty();
   public volatile String whyForeign;
+  public volatile Runnable beforeView = () -> {};
   private volatile boolean isReadReplica;
   private long index;
 
@@ -253,6 +254,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
 
   @Override
   public StateView view() {
+    beforeView.run();
     requireOpen();
     synchronized (rows) {
       if (copied == null) {

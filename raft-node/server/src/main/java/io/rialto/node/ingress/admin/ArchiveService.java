@@ -8,6 +8,8 @@ import io.rialto.node.ingress.auth.AccessOperations;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.peers.ArchiveReporter;
+import io.rialto.node.ingress.reads.ReadCaller;
+import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
 import io.rialto.node.machine.chassis.Feature;
@@ -27,9 +29,7 @@ import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.ObjectCheck;
 import io.rialto.proto.archive.ReportArchiveReply;
 import io.rialto.proto.archive.VerifyArchiveRequest;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** The archive's policy, status and verification, as archive.proto has them. */
@@ -41,7 +41,7 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
   private final ArchiveReporter reporter;
   private final AccessOperations orders;
   private final StreamedScans scans;
-  private final Executor threads;
+  private final ReadThreads threads;
 
   /**
    * @param threads on which a new store is tried
@@ -51,7 +51,7 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
       ArchiveReporter reporter,
       AccessOperations orders,
       StreamedScans scans,
-      Executor threads) {
+      ReadThreads threads) {
     this.archive = archive;
     this.reporter = reporter;
     this.orders = orders;
@@ -62,10 +62,13 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
   @Override
   public void setArchive(ArchivePolicy request, StreamObserver<AccessReply> out) {
     Caller caller = Authentication.caller();
-    CompletableFuture.completedFuture(request)
-        .thenApplyAsync(this::checked, threads)
-        .thenAccept(
-            policy -> orders.submitSetting(caller, order -> order.setSetArchive(policy), out))
+    threads
+        .scan(
+            ReadCaller.current(),
+            () -> {
+              ArchivePolicy policy = checked(request);
+              orders.submitSetting(caller, order -> order.setSetArchive(policy), out);
+            })
         .exceptionally(
             failure -> {
               AccessOperations.fail(out, AccessReply.getDefaultInstance(), failure);

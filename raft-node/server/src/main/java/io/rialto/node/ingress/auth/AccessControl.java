@@ -7,6 +7,7 @@ import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
 import io.rialto.node.ops.Limits;
@@ -63,7 +64,7 @@ public final class AccessControl implements AutoCloseable {
         logIns);
   }
 
-  public InvitationService invitations(Reads reads, Executor readThreads) {
+  public InvitationService invitations(Reads reads, ReadThreads readThreads) {
     return new InvitationService(machine, operations, passwords, reads, readThreads);
   }
 

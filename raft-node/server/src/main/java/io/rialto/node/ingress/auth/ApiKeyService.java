@@ -3,6 +3,8 @@ package io.rialto.node.ingress.auth;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Token;
+import io.rialto.node.ingress.reads.ReadCaller;
+import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ApiKey;
@@ -23,7 +25,6 @@ import io.rialto.proto.access.ListKeysRequest;
 import io.rialto.proto.access.RevokeKeyRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.ResultCode;
-import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
 /** Creates, lists and revokes API keys. Only the hash of a secret goes into the log. */
@@ -36,10 +37,13 @@ public final class ApiKeyService extends ApiKeysGrpc.ApiKeysImplBase {
   private final ReplicatedMachine machine;
   private final AccessOperations operations;
   private final Reads reads;
-  private final Executor readThreads;
+  private final ReadThreads readThreads;
 
   public ApiKeyService(
-      ReplicatedMachine machine, AccessOperations operations, Reads reads, Executor readThreads) {
+      ReplicatedMachine machine,
+      AccessOperations operations,
+      Reads reads,
+      ReadThreads readThreads) {
     this.machine = machine;
     this.operations = operations;
     this.reads = reads;
@@ -107,9 +111,11 @@ public final class ApiKeyService extends ApiKeysGrpc.ApiKeysImplBase {
   public void listKeys(ListKeysRequest request, StreamObserver<ListKeysReply> out) {
     Identity identity = Authentication.identity();
     String user = owner(identity, request.getUser());
-    reads
-        .whenCurrent()
-        .thenRunAsync(() -> AccessOperations.answer(out, list(identity, user)), readThreads)
+    readThreads
+        .point(
+            ReadCaller.current(),
+            reads.whenCurrent(),
+            () -> AccessOperations.answer(out, list(identity, user)))
         .exceptionally(
             failure -> {
               AccessOperations.fail(out, ListKeysReply.getDefaultInstance(), failure);

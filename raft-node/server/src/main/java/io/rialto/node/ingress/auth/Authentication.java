@@ -2,6 +2,7 @@ package io.rialto.node.ingress.auth;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -18,6 +19,7 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.access.AccessGrpc;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +50,7 @@ public final class Authentication {
   private static final Context.Key<Identity> IDENTITY =
       Context.keyWithDefault("rialto-identity", Identity.UNKNOWN);
   private static final Context.Key<Origin> ORIGIN = Context.key("rialto-origin");
+  private static final Context.Key<SocketAddress> CONNECTION = Context.key("rialto-connection");
 
   private final ReplicatedMachine machine;
   private final Transport transport;
@@ -84,6 +87,21 @@ public final class Authentication {
   /** Where that call comes from, also if another node has passed it on. */
   public static Origin origin() {
     return ORIGIN.get();
+  }
+
+  /**
+   * Tells that call's caller from others: by the user, or by the connection while authentication is
+   * disabled. A stranger is known by address, so that more connections earn no more turns. No
+   * user's name holds a blank.
+   */
+  public static String callerName() {
+    Identity identity = identity();
+    if (identity.loggedIn() != null) {
+      return identity.caller().user();
+    }
+    // A follower forwards the calls of many addresses on one connection.
+    String address = "address " + (origin() == null ? "" : origin().address());
+    return identity.refusal() == null ? address + " on " + CONNECTION.get() : address;
   }
 
   /** Starts the call with {@code next}, now or later, unless its token is refused. */
@@ -191,7 +209,14 @@ public final class Authentication {
       return refusals.refuse(call, identity.refusal());
     }
     return Contexts.interceptCall(
-        Context.current().withValues(IDENTITY, identity, ORIGIN, origin(call, headers)),
+        Context.current()
+            .withValues(
+                IDENTITY,
+                identity,
+                ORIGIN,
+                origin(call, headers),
+                CONNECTION,
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
         call,
         headers,
         next);

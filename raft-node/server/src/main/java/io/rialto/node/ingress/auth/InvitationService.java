@@ -4,6 +4,8 @@ import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
+import io.rialto.node.ingress.reads.ReadCaller;
+import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
@@ -33,7 +35,6 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -46,14 +47,14 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   private final AccessOperations operations;
   private final Passwords passwords;
   private final Reads reads;
-  private final Executor threads;
+  private final ReadThreads threads;
 
   InvitationService(
       ReplicatedMachine machine,
       AccessOperations operations,
       Passwords passwords,
       Reads reads,
-      Executor threads) {
+      ReadThreads threads) {
     this.machine = machine;
     this.operations = operations;
     this.passwords = passwords;
@@ -207,15 +208,17 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
 
   /** Linearizable, or a deposed leader would take a new invitation for unknown. */
   private <T> CompletableFuture<T> read(Function<StateView, T> query) {
-    return reads
-        .whenCurrent()
-        .thenApplyAsync(
-            current -> {
+    CompletableFuture<T> found = new CompletableFuture<>();
+    return threads
+        .point(
+            ReadCaller.current(),
+            reads.whenCurrent(),
+            () -> {
               try (StateView view = machine.view()) {
-                return query.apply(view);
+                found.complete(query.apply(view));
               }
-            },
-            threads);
+            })
+        .thenCompose(done -> found);
   }
 
   private boolean isRefused(Optional<String> fault, StreamObserver<InvitationReply> out) {

@@ -1,12 +1,12 @@
 package io.rialto.node.ingress.policy;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Attributes;
 import io.grpc.ServerCall;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.rialto.node.ops.Limits;
-import io.rialto.proto.trading.MachineCall;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -58,14 +58,14 @@ final class Backlog {
   }
 
   /** Remembers that this query's reply was too large to be sent. */
-  synchronized void refused(MachineCall query) {
+  synchronized void refused(MessageLite query) {
     if (refusedQueryHashes.size() == Limits.CALLS_PER_CONNECTION_MAX) {
       refusedQueryHashes.clear();
     }
     refusedQueryHashes.add(query.hashCode());
   }
 
-  synchronized boolean wasRefused(MachineCall query) {
+  synchronized boolean wasRefused(MessageLite query) {
     return refusedQueryHashes.contains(query.hashCode());
   }
 

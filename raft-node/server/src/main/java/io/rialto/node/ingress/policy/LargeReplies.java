@@ -11,7 +11,6 @@ import io.grpc.ServerInterceptor;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Map;
 
@@ -62,12 +61,13 @@ public final class LargeReplies implements ServerInterceptor {
   }
 
   /**
-   * To be asked before a query runs, or retries would spend the CPU on replies that are dropped.
+   * To be asked before a query or summary runs, or retries would spend the CPU on replies that are
+   * dropped.
    *
    * @param caller the context of its call
    * @return null unless the same query was refused on this connection, which still has no room
    */
-  public static Refusal refusalBeforeRun(Context caller, MachineCall query) {
+  public static Refusal refusalBeforeRun(Context caller, MessageLite query) {
     BoundedCall<?, ?> call = CALL.get(caller);
     return call == null ? null : call.refusalBeforeRun(query);
   }
@@ -75,15 +75,15 @@ public final class LargeReplies implements ServerInterceptor {
   private final class BoundedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Bound bound;
 
-    /** Null unless it is a query that has run here. */
-    private volatile MachineCall query;
+    /** Null unless it is a read that has run here. */
+    private volatile MessageLite query;
 
     BoundedCall(ServerCall<Q, R> call, Bound bound) {
       super(call);
       this.bound = bound;
     }
 
-    Refusal refusalBeforeRun(MachineCall asked) {
+    Refusal refusalBeforeRun(MessageLite asked) {
       query = asked;
       Backlog backlog = Backlog.of(this);
       if (backlog.hasRoomBelow(bound.nodeBytesMax()) || !backlog.wasRefused(asked)) {

@@ -101,8 +101,8 @@ final class Queries {
   private final class Query {
     private final QueryRequest request;
     private final Identity identity = Authentication.identity();
-    private final Context caller = Context.current();
-    private final Deadline deadline = caller.getDeadline();
+    private final ReadCaller caller = ReadCaller.current();
+    private final Deadline deadline = caller.call().getDeadline();
     private final long waitMillis;
     private final Deadline endOfWait;
     private volatile long begunNanos;
@@ -117,7 +117,8 @@ final class Queries {
 
     CompletableFuture<WaitingQueries.Run> run() {
       long limitMillis = limitMillis();
-      return threads.run(request.getCall(), limitMillis, this::ask, () -> overdue(limitMillis));
+      return threads.run(
+          caller, request.getCall(), limitMillis, this::ask, () -> overdue(limitMillis));
     }
 
     /**
@@ -157,9 +158,8 @@ final class Queries {
     }
 
     private WaitingQueries.Run ask() {
-      // Otherwise a queue of abandoned attempts would make their retries time out too.
-      Reads.require(caller.isCancelled() ? Refusal.unavailable("the caller has left") : null);
-      Reads.require(LargeReplies.refusalBeforeRun(caller, request.getCall()));
+      caller.requirePresent();
+      Reads.require(LargeReplies.refusalBeforeRun(caller.call(), request.getCall()));
       begunNanos = System.nanoTime();
       try (StateView view = machine.view()) {
         Identity asker = identity.in(view);

@@ -40,23 +40,28 @@ public final class QueryThreads implements AutoCloseable {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(Limits.READS_WAITING_MAX),
           ReadThreads.named("rialto-query"));
+  private final FairQueue queue = new FairQueue(pool);
 
   public QueryThreads(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
   /**
-   * Runs a query.
+   * Runs a query in its caller's turn.
    *
    * @param overdue gives the answer in its place at the time limit
    */
   <R> CompletableFuture<R> run(
-      MachineCall call, long limitMillis, Supplier<R> work, Supplier<R> overdue) {
+      ReadCaller caller,
+      MachineCall call,
+      long limitMillis,
+      Supplier<R> work,
+      Supplier<R> overdue) {
     if (!isWatched.getAndSet(true)) {
       watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
     Query<R> query = new Query<>(call, limitMillis, work, overdue);
-    pool.execute(query);
+    queue.execute(caller, query);
     return query.answer;
   }
 

@@ -2,27 +2,49 @@ package io.rialto.node.ingress.reads;
 
 import io.rialto.node.ops.Limits;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The threads that read the state: bounded, with bounded queues that refuse what is too much. */
+/**
+ * The threads that read the state: bounded, with bounded queues that refuse what is too much.
+ * Callers take turns. A read whose caller has left fails with a refusal instead of running.
+ */
 public final class ReadThreads implements AutoCloseable {
   private final ThreadPoolExecutor points =
       pool("rialto-read", Limits.READ_THREADS, Limits.READS_WAITING_MAX);
   private final ThreadPoolExecutor scans =
       pool("rialto-scan", Limits.SCANS_MAX, Limits.SCANS_WAITING_MAX);
+  private final FairQueue pointQueue = new FairQueue(points);
+  private final FairQueue scanQueue = new FairQueue(scans);
 
-  /** For reads of single accounts. */
-  public Executor points() {
-    return points;
+  /** Runs a read of a single account once {@code ready} has completed. */
+  public CompletableFuture<Void> point(
+      ReadCaller caller, CompletableFuture<?> ready, Runnable read) {
+    return inTurn(pointQueue, caller, ready, read);
   }
 
-  /** For dumps and readings of all accounts, which may wait for their readers. */
-  public Executor scans() {
-    return scans;
+  /** The same for a dump or a reading of all accounts, which may wait for its reader. */
+  public CompletableFuture<Void> scan(
+      ReadCaller caller, CompletableFuture<?> ready, Runnable read) {
+    return inTurn(scanQueue, caller, ready, read);
+  }
+
+  /** The same for a scan that waits for nothing but a thread. */
+  public CompletableFuture<Void> scan(ReadCaller caller, Runnable read) {
+    return scan(caller, CompletableFuture.completedFuture(null), read);
+  }
+
+  private static CompletableFuture<Void> inTurn(
+      FairQueue queue, ReadCaller caller, CompletableFuture<?> ready, Runnable read) {
+    return ready.thenRunAsync(
+        () -> {
+          caller.requirePresent();
+          read.run();
+        },
+        task -> queue.execute(caller, task));
   }
 
   /** Whether a scan waits for a thread. */

@@ -9,6 +9,7 @@ import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.policy.LargeReplies;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Limits;
@@ -83,8 +84,9 @@ public final class Reads {
             ? refused(Refusal.invalid(fault.get()))
             : reach(request.getConsistency(), request.getMinLogIndex());
     Identity identity = Authentication.identity();
+    ReadCaller caller = ReadCaller.current();
     answerWhen(
-        reached.thenRunAsync(() -> answer(request.getUser(), identity, out), threads.points()),
+        threads.point(caller, reached, () -> answer(request.getUser(), identity, caller, out)),
         SummaryReply.getDefaultInstance(),
         out);
   }
@@ -95,8 +97,10 @@ public final class Reads {
             out, new StreamLogin(machine, Authentication.identity(), NodeClock.SYSTEM)::revocation);
     Identity identity = Authentication.identity();
     answerWhen(
-        reach(request.getConsistency(), request.getMinLogIndex())
-            .thenRunAsync(() -> scan(identity, readiness, out), threads.scans()),
+        threads.scan(
+            ReadCaller.current(),
+            reach(request.getConsistency(), request.getMinLogIndex()),
+            () -> scan(identity, readiness, out)),
         SummaryReply.getDefaultInstance(),
         out);
   }
@@ -105,11 +109,13 @@ public final class Reads {
   public void priceHistory(PriceHistoryRequest request, ServerCallStreamObserver<LatestQuote> out) {
     out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
     Identity identity = Authentication.identity();
-    SymbolRules.EXCHANGE
-        .check(request.getSymbol())
-        .map(fault -> refused(Refusal.invalid(fault)))
-        .orElseGet(() -> CompletableFuture.completedFuture(null))
-        .thenRunAsync(() -> tellPrices(request.getSymbol(), identity, out), threads.points())
+    CompletableFuture<Void> checked =
+        SymbolRules.EXCHANGE
+            .check(request.getSymbol())
+            .map(fault -> refused(Refusal.invalid(fault)))
+            .orElseGet(() -> CompletableFuture.completedFuture(null));
+    threads
+        .point(ReadCaller.current(), checked, () -> tellPrices(request.getSymbol(), identity, out))
         .exceptionally(
             failure -> {
               out.onError(Failures.status(failure).asException());
@@ -283,7 +289,15 @@ public final class Reads {
     }
   }
 
-  private void answer(String user, Identity identity, ServerCallStreamObserver<SummaryReply> out) {
+  private void answer(
+      String user,
+      Identity identity,
+      ReadCaller caller,
+      ServerCallStreamObserver<SummaryReply> out) {
+    // Only the user counts: a retry may ask for another log index.
+    require(
+        LargeReplies.refusalBeforeRun(
+            caller.call(), SummaryRequest.newBuilder().setUser(user).build()));
     try (StateView view = machine.view()) {
       require(identity.in(view).mayRead(user));
       Summary summary = adapter.summary(view, user).orElse(null);

@@ -10,7 +10,6 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,8 +38,9 @@ public final class StreamedScans {
     ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) out;
     Readiness readiness = new Readiness(call);
     Identity identity = Authentication.identity();
-    CompletableFuture.completedFuture(null)
-        .thenRunAsync(
+    threads
+        .scan(
+            ReadCaller.current(),
             () -> {
               try (StateView view = machine.view()) {
                 Reads.require(refusal.apply(identity.in(view)));
@@ -49,8 +49,7 @@ public final class StreamedScans {
                 throw new CompletionException(
                     Status.UNAVAILABLE.withDescription(e.toString()).asException());
               }
-            },
-            threads.scans())
+            })
         .whenComplete(
             (done, failure) -> {
               if (failure == null) {

@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.reads.ReadCaller;
 import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
@@ -33,6 +34,7 @@ final class Watcher {
 
   private final Identity identity;
   private final ServerCallStreamObserver<WatchReply> call;
+  private final ReadCaller caller = ReadCaller.current();
   private final Readiness readiness;
   private long clusterLife;
   private long index;
@@ -68,6 +70,10 @@ final class Watcher {
   /** The log index up to which the watcher was told. */
   long index() {
     return index;
+  }
+
+  ReadCaller caller() {
+    return caller;
   }
 
   boolean isOver() {

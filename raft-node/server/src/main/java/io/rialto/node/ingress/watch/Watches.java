@@ -135,18 +135,22 @@ public final class Watches implements AutoCloseable {
 
   private void tellElsewhere(Watcher watcher) {
     watcher.serveElsewhere(true);
-    threads
-        .scans()
-        .execute(
-            () -> {
-              try (StateView view = machine.view()) {
-                watcher.tellPatiently(new WatchView(view, adapter), this::stallMillisMax);
-              } catch (RuntimeException e) {
-                fail(watcher, e);
-              } finally {
-                watcher.serveElsewhere(false);
-              }
-            });
+    var unused =
+        threads
+            .scan(
+                watcher.caller(),
+                () -> {
+                  try (StateView view = machine.view()) {
+                    watcher.tellPatiently(new WatchView(view, adapter), this::stallMillisMax);
+                  }
+                })
+            .whenComplete(
+                (told, failure) -> {
+                  if (failure != null) {
+                    fail(watcher, failure);
+                  }
+                  watcher.serveElsewhere(false);
+                });
   }
 
   /** A watch can be resumed, so it makes way for other scans sooner than a dump does. */
@@ -154,7 +158,7 @@ public final class Watches implements AutoCloseable {
     return threads.isScanQueued() ? Limits.REPLY_STALL_MILLIS : Limits.SCAN_STALL_MILLIS_MAX;
   }
 
-  private static void fail(Watcher watcher, RuntimeException failure) {
+  private static void fail(Watcher watcher, Throwable failure) {
     if (Failures.refusal(failure) == null) {
       LOG.warn("a watcher could not be told", failure);
     }
