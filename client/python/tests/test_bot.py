@@ -7,6 +7,7 @@ import json
 import os
 import queue
 import re
+import shutil
 import subprocess
 import sys
 import threading
@@ -168,3 +169,5 @@ def test_in_a_contest_an_open_order_outlasts_an_outage_and_a_restart(tmp_path: P
 
                 root.access.revoke_key("bot", user="ann")
                 bot.says("rejected: NOT_LOGGED_IN")
+    # Otherwise this checkout's next `cluster up` would point to the stopped contest.
+    shutil.rmtree(tmp_path / "contest")
