@@ -1,5 +1,7 @@
 package io.rialto.node.ingress.peers;
 
+import static org.awaitility.Awaitility.await;
+
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -10,6 +12,7 @@ import io.rialto.proto.cluster.PeersGrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Another node, as far as its clock goes: it can be wrong. */
@@ -71,8 +74,10 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     readings.incrementAndGet();
   }
 
+  /** Its connections close on another thread, and could answer one more call until then. */
   @Override
   public void close() {
     server.shutdownNow();
+    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(server::isTerminated);
   }
 }

@@ -1,5 +1,7 @@
 package io.rialto.node.trading.quotes;
 
+import static org.awaitility.Awaitility.await;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -26,6 +28,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -277,8 +280,10 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
     }
   }
 
+  /** Its connections close on another thread, and could answer one more call until then. */
   @Override
   public void close() {
     server.shutdownNow();
+    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(server::isTerminated);
   }
 }
