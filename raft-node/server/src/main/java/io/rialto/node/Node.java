@@ -261,6 +261,7 @@ public final class Node implements AutoCloseable {
    */
   void stop() {
     isStopping = true;
+    status.stopping();
     letPartsFinishStarting();
     HangingRuleWatch watch = new HangingRuleWatch(raft.machine().blueprint(), failStop);
     try (watch) {

@@ -231,6 +231,12 @@ public final class Limits {
   /** How long one reading may take; it can be wrong by half of that. */
   public static final long CLOCK_CALL_MILLIS_MAX = 2_000;
 
+  /**
+   * A peer whose clock has not been read for so long is unheard. A node that has not heard its
+   * leader, or has applied nothing, for so long tells waiting clients to leave.
+   */
+  public static final long SILENCE_MILLIS_MAX = 2 * CLOCK_READ_MILLIS;
+
   /** How long commands wait at a leader that does not know a majority's clocks. */
   public static final long CLOCK_WAIT_MILLIS_MAX = 5_000;
 

@@ -10,10 +10,12 @@ import io.rialto.node.host.HostReader;
 import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.peers.LeaderStability;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.Leadership;
@@ -81,6 +83,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final BackupCalls backups;
   private volatile Scrubber scrubber;
   private volatile Ingress ingress;
+  private volatile LeaderStability stability;
 
   /**
    * @param waits whom this node waits for, and what to do; null while there is nothing to do
@@ -106,9 +109,15 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   /** To be called before the ingress starts. */
   public void serves(Ingress serving) {
     ingress = serving;
+    stability = LeaderStability.watch(serving.peers(), NodeClock.SYSTEM);
     node.monitor().problems().add(serving.clockProblems()::current);
     node.monitor().problems().add(serving.archive()::problem);
     node.monitor().problems().add(this::dispute);
+  }
+
+  /** From now on, the status tells clients that wait at this node to leave. */
+  public void stopping() {
+    stability.stop();
   }
 
   private Optional<Problem> dispute() {
@@ -367,6 +376,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setLifeCycle(raft.lifeCycle())
             .setTerm(leadership.term())
             .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
+            .setLeaderStableMillis(stability.millis(leadership))
             .setAppliedLogIndex(applied.index())
             .setLogTimeMillis(applied.logTimeMillis())
             .setSteadyTimeMillis(standing.steadyMillis())

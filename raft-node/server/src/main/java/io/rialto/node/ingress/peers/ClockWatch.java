@@ -38,6 +38,7 @@ public final class ClockWatch {
   private final NodeClock clock;
   private final PeerClocks peers;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Map<String, Streak> heard = new ConcurrentHashMap<>();
 
   /** The warning that was logged for each node that has not been read since. */
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
@@ -87,9 +88,15 @@ public final class ClockWatch {
   /** The other nodes that were not heard of lately. Any thread. */
   public List<String> unheard() {
     return leaders.others().stream()
-        .filter(other -> !peers.wasReadWithin(other, 2L * Limits.CLOCK_READ_MILLIS))
+        .filter(other -> !peers.wasReadWithin(other, Limits.SILENCE_MILLIS_MAX))
         .sorted()
         .toList();
+  }
+
+  /** For how long another node has kept answering; 0 while it is unheard. Any thread. */
+  long heardForMillis(String other) {
+    Streak streak = heard.get(other);
+    return streak == null ? 0 : streak.millis();
   }
 
   private void readIfDue() {
@@ -142,6 +149,7 @@ public final class ClockWatch {
     @Override
     public void onNext(ClockReading reading) {
       peers.read(other, reading.getTimeMillis(), sentNanos);
+      heard.computeIfAbsent(other, first -> new Streak(clock)).extend();
       if (refusals.remove(other) != null) {
         LOG.info("the clock of {} can be read again", other);
         connections.replaceAll(other);
