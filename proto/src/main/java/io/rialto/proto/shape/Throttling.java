@@ -20,6 +20,11 @@ public final class Throttling {
     return code == ResultCode.OVERLOADED_VALUE && message.startsWith(TIER);
   }
 
+  /** Whether they are those of a tier's limit on quote lookups, which holds up only orders. */
+  public static boolean isLookupLimit(int code, String message) {
+    return isRateLimit(code, message) && message.contains(" quote lookup");
+  }
+
   /** Whether they are those of a throttled login. */
   public static boolean isLoginThrottle(int code, String message) {
     return code == ResultCode.OVERLOADED_VALUE && message.startsWith(LOGIN);

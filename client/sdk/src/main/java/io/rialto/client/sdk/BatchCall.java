@@ -39,7 +39,9 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
 
   void start(String endpoint) {
     CallBatch.Builder batch = CallBatch.newBuilder();
+    long millis = wires.pace().attemptMax();
     for (Attempt<?> attempt : open.values()) {
+      millis = Math.min(millis, attempt.millisLeft().getAsLong());
       batch.addCalls(
           BatchedRequest.newBuilder()
               .setMethod(attempt.method().getFullMethodName())
@@ -50,12 +52,13 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
         mark.newCall(
             wires.channels().anonymousTo(endpoint),
             BatchesGrpc.getRunMethod(),
-            wires.deadlineAfter(wires.pace().attempt()));
+            wires.deadlineAfter(millis));
     call.start(this, new Metadata());
     call.request(open.size() + 1);
     call.sendMessage(batch.build());
     call.halfClose();
     mark.cancelUnlessSentInTime(wires);
+    mark.leaveTo(wires.silenceOf(endpoint));
   }
 
   @Override
@@ -84,7 +87,8 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
   }
 
   @Override
-  public void onClose(Status status, Metadata trailers) {
+  public void onClose(Status closing, Metadata trailers) {
+    Status status = mark.ended(closing);
     // One reply that was too large says nothing of the others. All are reads, and go again.
     boolean isUnstarted =
         ArrivingReplies.isRefusal(status)

@@ -12,12 +12,14 @@ final class BatchSender {
   private final LeaderLink link;
   private final SendQueue queue;
   private final Sessions sessions;
+  private final Refusals refusals;
 
-  BatchSender(Wires wires, LeaderLink link, SendQueue queue, Sessions sessions) {
+  BatchSender(Wires wires, LeaderLink link, SendQueue queue, Sessions sessions, Refusals refusals) {
     this.wires = wires;
     this.link = link;
     this.queue = queue;
     this.sessions = sessions;
+    this.refusals = refusals;
   }
 
   /** Sends as much as the streams take now. */
@@ -44,11 +46,16 @@ final class BatchSender {
     CommandBatch.Builder batch = CommandBatch.newBuilder();
     List<PendingCommand> sent = new ArrayList<>();
     long lowest = sessions.current().lowestUnanswered();
+    long now = wires.now();
+    long timeoutMillis = wires.pace().attemptMax();
     int bytes = 0;
     int most = link.batchMax();
     for (PendingCommand command = queue.next(stream);
         command != null && sent.size() < most;
         command = queue.next(stream)) {
+      if (!refusals.admits(command)) {
+        continue;
+      }
       SessionCommand message = message(command, lowest);
       bytes += message.getSerializedSize() + ClientLimits.COMMAND_OVERHEAD_BYTES;
       if (bytes > ClientLimits.BATCH_BYTES_MAX && !sent.isEmpty()) {
@@ -58,11 +65,13 @@ final class BatchSender {
       batch.addCommands(message);
       sent.add(command);
       markSent(command, stream);
+      timeoutMillis =
+          Math.min(timeoutMillis, (command.deadlineNanos - now) / Wires.NANOS_PER_MILLI);
     }
     if (sent.isEmpty()) {
       return false;
     }
-    link.send(stream, batch.build());
+    link.send(stream, batch.setTimeoutMillis((int) Math.max(1, timeoutMillis)).build());
     stream.outstanding.addAll(sent);
     return true;
   }
@@ -81,6 +90,7 @@ final class BatchSender {
     command.state = PendingCommand.State.OUTSTANDING;
     command.stream = stream;
     command.attempts++;
+    command.depth = command.previous == null ? 0 : command.previous.depth + 1;
     command.sentNanos = wires.now();
     if (command.next != null) {
       queue.offer(command.next);

@@ -7,6 +7,7 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Gathers concurrent calls to one node into batches, because a gRPC call costs more than the
@@ -37,12 +38,14 @@ final class CallBatcher {
           AccessGrpc.getWhoAmIMethod());
 
   /**
-   * One attempt of a call, with a whole attempt's time. {@code sendAlone} makes it a unary call.
+   * One attempt of a call that has at least {@link Pace#attempt} left. {@code sendAlone} makes it a
+   * unary call.
    */
   record Attempt<R>(
       MethodDescriptor<?, R> method,
       String token,
       MessageLite request,
+      LongSupplier millisLeft,
       Consumer<Consumer<UnaryCall.Answer<R>>> sendAlone,
       Consumer<UnaryCall.Answer<R>> whenDone) {
 

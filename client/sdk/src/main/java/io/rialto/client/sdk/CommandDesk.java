@@ -29,6 +29,8 @@ final class CommandDesk implements LeaderLink.Listener {
     void ended(PendingCommand command, CommandResult result);
   }
 
+  static final String DEADLINE = "no final reply by the deadline";
+
   /** How often deadlines, pauses and silence are looked at while commands are unfinished. */
   private static final long TICK_MILLIS = 10;
 
@@ -48,6 +50,7 @@ final class CommandDesk implements LeaderLink.Listener {
   private final TreeMap<Long, PendingCommand> waiting = new TreeMap<>();
   private final SendQueue queue = new SendQueue();
   private final BatchSender sender;
+  private final Refusals refusals;
   private final Map<String, UserLine> lines = new HashMap<>();
 
   private final SessionCalls sessionCalls;
@@ -85,7 +88,8 @@ final class CommandDesk implements LeaderLink.Listener {
               command.uncertain = command.mayHaveHappened();
               settle(command, CommandResult.Kind.REJECTED, refusal);
             });
-    this.sender = new BatchSender(wires, link, queue, sessions);
+    this.refusals = new Refusals(wires, queue, this::pump, this::giveUp);
+    this.sender = new BatchSender(wires, link, queue, sessions, refusals);
   }
 
   Sessions sessions() {
@@ -167,6 +171,8 @@ final class CommandDesk implements LeaderLink.Listener {
     }
     if (settles) {
       link.accepted(stream);
+      refusals.passed(command, reply);
+      command.line.progressed();
       settle(command, kind, reply);
     } else {
       takeBack(stream, command, kind, reply);
@@ -189,7 +195,7 @@ final class CommandDesk implements LeaderLink.Listener {
       CommandStream stream, PendingCommand command, CommandResult.Kind kind, Reply reply) {
     stream.outstanding.remove(command);
     command.stream = null;
-    command.lastRefusal = reply;
+    command.lastRefusal = kind == CommandResult.Kind.UNKNOWN ? command.lastRefusal : reply;
     command.state = PendingCommand.State.BLOCKED;
     command.uncertain |= kind == CommandResult.Kind.UNKNOWN;
     switch (reply.getCode()) {
@@ -208,6 +214,7 @@ final class CommandDesk implements LeaderLink.Listener {
       }
       case PREDECESSOR_MISSING -> {
         link.accepted(stream);
+        refusals.passed(command, reply);
         command.misses++;
         if (command.misses == 1) {
           queue.offer(command);
@@ -217,10 +224,7 @@ final class CommandDesk implements LeaderLink.Listener {
       }
       default -> {
         sessions.current().makeRoomInQuota(reply);
-        int asked = reply.getRetryAfterMillis();
-        pause(
-            command,
-            asked > 0 ? wires.pace().jittered(asked) : wires.pace().backoff(command.attempts));
+        refusals.refused(command, reply);
       }
     }
   }
@@ -249,10 +253,13 @@ final class CommandDesk implements LeaderLink.Listener {
   }
 
   private void takeIn() {
+    long now = wires.now();
     for (PendingCommand command : inbox.take()) {
       if (unfinished.isEmpty() || command.deadlineNanos - earliestDeadlineNanos < 0) {
         earliestDeadlineNanos = command.deadlineNanos;
       }
+      command.reserveMillis =
+          wires.pace().reserve((command.deadlineNanos - now) / Wires.NANOS_PER_MILLI);
       unfinished.add(command);
       waiting.put(command.order, command);
     }
@@ -285,13 +292,13 @@ final class CommandDesk implements LeaderLink.Listener {
       if (oldest.deadlineNanos - now > 0) {
         break;
       }
-      giveUp(oldest, "no final reply by the deadline");
+      giveUp(oldest, DEADLINE);
     }
     if (++ticks % TICKS_A_SWEEP == 0 && earliestDeadlineNanos - now <= 0) {
       unfinished.stream()
           .filter(command -> command.deadlineNanos - now <= 0)
           .toList()
-          .forEach(command -> giveUp(command, "no final reply by the deadline"));
+          .forEach(command -> giveUp(command, DEADLINE));
       earliestDeadlineNanos =
           now
               + unfinished.stream()
@@ -431,25 +438,29 @@ final class CommandDesk implements LeaderLink.Listener {
     finish(
         command,
         unknown ? CommandResult.Kind.UNKNOWN : CommandResult.Kind.RETRY,
-        unknown ? unknownReply(reason) : notDoneReply(command, reason));
+        unknown ? unknownReply(command, reason) : notDoneReply(command, reason));
   }
 
-  private Reply unknownReply(String reason) {
+  private Reply unknownReply(PendingCommand command, String reason) {
     return reply(
         ResultCode.UNKNOWN_OUTCOME,
-        reason + "; it may or may not have been applied" + latestTrouble());
+        reason
+            + "; it may or may not have been applied"
+            + latestTrouble()
+            + Readings.lastRefusal(Refusals.causeOf(command)));
   }
 
   private Reply notDoneReply(PendingCommand command, String reason) {
-    if (command.lastRefusal != null && command.lastRefusal.getCode() == ResultCode.OVERLOADED) {
-      return command.lastRefusal;
+    Reply cause = Refusals.causeOf(command);
+    if (cause != null && cause.getCode() == ResultCode.OVERLOADED) {
+      return cause;
     }
     if (command.sequence != 0 && command.line.unsettledBefore(command.sequence).isPresent()) {
       String why = "; it was not applied, because an earlier command of the user is unresolved";
       return reply(ResultCode.UNAVAILABLE, reason + why + latestTrouble());
     }
-    return command.lastRefusal != null
-        ? command.lastRefusal
+    return cause != null
+        ? cause
         : reply(ResultCode.UNAVAILABLE, reason + "; it was never sent" + latestTrouble());
   }
 
@@ -491,6 +502,9 @@ final class CommandDesk implements LeaderLink.Listener {
     sessions.current().answered(command);
     queue.remove(command);
     leaveStream(command);
+    if (command.throttled != null) {
+      command.throttled.leave();
+    }
     UserLine line = command.line;
     PendingCommand behind = command.next;
     line.remove(command);

@@ -63,6 +63,15 @@ public final class GatewayClient implements AutoCloseable {
     this.commands = new SessionlessCommands(commandsMax, resultThread, seenLog);
   }
 
+  /** On any clock and network. */
+  GatewayClient(ClientOptions options, int commandsMax, Wires wires) {
+    this.options = options;
+    this.wires = wires;
+    this.resultThread = new ResultThread(wires.scheduler(), () -> {});
+    this.seenLog = new SeenLog();
+    this.commands = new SessionlessCommands(commandsMax, resultThread, seenLog);
+  }
+
   private GatewayClient(GatewayClient shared, Duration deadline, BooleanSupplier hasCallerLeft) {
     this.options = shared.options.withDeadline(deadline);
     this.wires = new Wires(shared.wires, "", hasCallerLeft);

@@ -228,10 +228,10 @@ final class LeaderLink implements CommandStream.Owner {
       return;
     }
     if (stream == current) {
-      sendOverdueAgain(stream, now);
+      sendOverdueAgain(stream);
     }
-    if (elapsed(stream.repliedNanos, now) > wires.pace().silenceMax()) {
-      giveUp(stream, "gave no reply for " + wires.pace().silenceMax() + " ms");
+    if (isOverdue(stream, stream.repliedNanos, wires.pace().silenceMax())) {
+      giveUp(stream, "gave no reply for " + elapsed(stream.repliedNanos, now) + " ms");
     } else if (elapsed(stream.heardNanos, now) > wires.pace().silence() && !stream.probing) {
       stream.probing = true;
       SilenceWatch.probe(wires, stream.endpoint, isAlive -> probed(stream, isAlive));
@@ -239,15 +239,19 @@ final class LeaderLink implements CommandStream.Owner {
   }
 
   /** Asks again for replies that do not come though others do; the oldest stand first. */
-  private void sendOverdueAgain(CommandStream stream, long now) {
+  private void sendOverdueAgain(CommandStream stream) {
     List<PendingCommand> overdue =
         stream.outstanding.stream()
-            .takeWhile(command -> elapsed(command.sentNanos, now) > wires.pace().resend())
+            .takeWhile(command -> isOverdue(stream, command.sentNanos, wires.pace().resend()))
             .toList();
     if (!overdue.isEmpty()) {
       overdue.forEach(stream.outstanding::remove);
       listener.lost(overdue, true);
     }
+  }
+
+  private boolean isOverdue(CommandStream stream, long sinceNanos, long limitMillis) {
+    return wires.stabilityOf(stream.endpoint).isOverdue(sinceNanos, limitMillis);
   }
 
   private void probed(CommandStream stream, boolean isAlive) {

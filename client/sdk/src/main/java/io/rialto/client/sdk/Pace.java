@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
  * @param attempt for the reply of one unary attempt, before another node is asked
  * @param resend for the reply of one command on a stream that is otherwise alive, before it is sent
  *     again
+ * @param attemptMax in place of those three at a node with a {@link LeaderStability stable leader}
  * @param pauseMin least pause between attempts while there is no leader, but for the first ones
  * @param pauseMax greatest pause between attempts while there is no leader
  * @param backoffMax greatest pause between attempts of what keeps failing
@@ -27,6 +28,7 @@ record Pace(
     long silenceMax,
     long attempt,
     long resend,
+    long attemptMax,
     long pauseMin,
     long pauseMax,
     long backoffMax,
@@ -35,8 +37,13 @@ record Pace(
 
   private static final int HALVINGS = 2;
 
+  private static final long RETRY_AFTER_GROWN_MAX = 4_000;
+
+  /** How much later than planned a timer may run. */
+  private static final long TIMER_SLACK = 100;
+
   static Pace standard(RandomGenerator random) {
-    return new Pace(1_000, 2_000, 1_000, 10_000, 5_000, 15_000, 40, 80, 500, 500, random);
+    return new Pace(1_000, 2_000, 1_000, 10_000, 5_000, 15_000, 30_000, 40, 80, 500, 500, random);
   }
 
   /**
@@ -58,6 +65,27 @@ record Pace(
   long backoff(int failuresInARow) {
     long doubled = pauseMin << Math.min(10, Math.max(0, failuresInARow - 1));
     return jittered(Math.min(backoffMax, doubled));
+  }
+
+  /**
+   * The pause after a node has named one. It doubles with each such refusal in a row, which bounds
+   * the attempts of a long wait, but leaves time for a last attempt.
+   *
+   * @param millisLeft for how much longer an attempt may begin
+   */
+  long retryAfter(long asked, int refusalsInARow, long millisLeft) {
+    long doubled = asked << Math.min(12, refusalsInARow - 1);
+    long grown = jittered(Math.max(asked, Math.min(RETRY_AFTER_GROWN_MAX, doubled)));
+    long latest = millisLeft - TIMER_SLACK;
+    return latest >= asked ? Math.min(grown, latest) : grown;
+  }
+
+  /**
+   * The last part of a call's time, in which it does not try again after a refusal: without a reply
+   * by the deadline, it would end as unknown instead of as a retry.
+   */
+  long reserve(long callMillis) {
+    return Math.min(attempt, callMillis / 4);
   }
 
   /**

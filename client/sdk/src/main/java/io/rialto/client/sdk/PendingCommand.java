@@ -17,6 +17,8 @@ final class PendingCommand {
     READY,
     /** To be sent again after a pause. */
     DELAYED,
+    /** Waits for its turn under a rate limit. */
+    THROTTLED,
     /** Sent, not yet answered. */
     OUTSTANDING,
     /** Its session is over, it may have been applied, and why the session is over is not known. */
@@ -38,6 +40,18 @@ final class PendingCommand {
 
   /** How often in a row it came back because the command before it had no result. */
   int misses;
+
+  /** How often a leader has told it to wait. */
+  int waits;
+
+  /** See {@link Pace#reserve}. */
+  long reserveMillis;
+
+  /** How many of its user's commands were sent before it without a break. */
+  long depth;
+
+  /** Null until it meets a rate limit. */
+  ThrottledCall throttled;
 
   /**
    * An earlier attempt may yet be applied, or was: without a final reply its outcome is unknown.

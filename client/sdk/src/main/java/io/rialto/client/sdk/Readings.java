@@ -87,7 +87,11 @@ final class Readings {
     }
     if (ending.uncertain()) {
       return new CommandResult(
-          CommandResult.Kind.UNKNOWN, unknown(ending.trouble()), 0, 0, ending.attempts());
+          CommandResult.Kind.UNKNOWN,
+          unknown(ending.trouble(), ending.reply()),
+          0,
+          0,
+          ending.attempts());
     }
     Reply reply = ending.reply() == null ? unavailable(ending.trouble()) : ending.reply();
     return new CommandResult(CommandResult.Kind.RETRY, reply, 0, 0, ending.attempts());
@@ -99,7 +103,7 @@ final class Readings {
     if (!ending.settled()) {
       return new CommandResult(
           CommandResult.Kind.UNKNOWN,
-          unknown(ending.trouble()),
+          unknown(ending.trouble(), null),
           session,
           sequence,
           ending.attempts());
@@ -134,12 +138,23 @@ final class Readings {
             .build();
   }
 
-  private static Reply unknown(String trouble) {
+  /** Ends the message of an unknown outcome; empty without a refusal. */
+  static String lastRefusal(Reply reply) {
+    return reply == null || CommandResult.Kind.of(reply.getCodeValue()) != CommandResult.Kind.RETRY
+        ? ""
+        : "; the last refusal was " + reply.getCode() + ": " + reply.getMessage();
+  }
+
+  private static Reply unknown(String trouble, Reply last) {
+    String refusal = lastRefusal(last);
+    boolean isNews =
+        !trouble.isEmpty() && (refusal.isEmpty() || !trouble.endsWith(last.getMessage()));
     return Reply.newBuilder()
         .setCode(ResultCode.UNKNOWN_OUTCOME)
         .setMessage(
             "no final reply by the deadline; it may or may not have been applied"
-                + (trouble.isEmpty() ? "" : " (" + trouble + ")"))
+                + (isNews ? " (" + trouble + ")" : "")
+                + refusal)
         .build();
   }
 

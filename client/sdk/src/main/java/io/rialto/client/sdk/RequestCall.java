@@ -122,7 +122,8 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
             .setMessage(
                 "no final reply while its request id was safe to repeat; it may or may not have"
                     + " been applied, and sending it again could apply it twice"
-                    + (ending.trouble().isEmpty() ? "" : " (" + ending.trouble() + ")"))
+                    + (ending.trouble().isEmpty() ? "" : " (" + ending.trouble() + ")")
+                    + Readings.lastRefusal(ending.reply()))
             .build();
     return new CommandResult(result.kind(), expired, 0, 0, result.attempts());
   }

@@ -7,6 +7,7 @@ import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryRequest;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Optional;
@@ -43,7 +44,16 @@ final class RetryingCall<Q, R> {
    *
    * @param leader the leader's endpoint, empty if unknown
    */
-  record RefusalNote(int code, String message, int retryAfterMillis, String leader) {}
+  record RefusalNote(int code, String message, int retryAfterMillis, String leader) {
+
+    Reply toReply() {
+      return Reply.newBuilder()
+          .setCodeValue(code)
+          .setMessage(message)
+          .setRetryAfterMillis(retryAfterMillis)
+          .build();
+    }
+  }
 
   /**
    * How it ended.
@@ -61,6 +71,7 @@ final class RetryingCall<Q, R> {
   private final Supplier<Q> request;
   private final Reading<R> reading;
   private final long deadlineNanos;
+  private final long reserveMillis;
   private final BooleanSupplier abandoned;
   private final Consumer<Ending<R>> whenDone;
 
@@ -69,6 +80,12 @@ final class RetryingCall<Q, R> {
   private boolean uncertain;
   private int attempts;
   private int failuresInARow;
+  private int waits;
+  private long order;
+
+  /** Null until it meets a rate limit. */
+  private ThrottledCall throttled;
+
   private String trouble = "";
   private boolean underWay;
   private long begunNanos;
@@ -99,11 +116,14 @@ final class RetryingCall<Q, R> {
     this.request = request;
     this.reading = reading;
     this.deadlineNanos = deadlineNanos;
+    this.reserveMillis =
+        wires.pace().reserve((deadlineNanos - wires.now()) / Wires.NANOS_PER_MILLI);
     this.abandoned = abandoned;
     this.whenDone = whenDone;
   }
 
   void start() {
+    order = wires.throttles().nextOrder();
     wires.whenClosed(abandonment);
     attempt();
   }
@@ -117,6 +137,9 @@ final class RetryingCall<Q, R> {
     if (!ended) {
       ended = true;
       wires.forget(abandonment);
+      if (throttled != null) {
+        throttled.leave();
+      }
       // A request that is still under way when the client closes may take effect.
       doubt(underWay);
       whenDone.accept(new Ending<>(reply, settled, uncertain, attempts, trouble));
@@ -132,11 +155,9 @@ final class RetryingCall<Q, R> {
       slot = queue;
       return true;
     }
-    // Sent at the last moment, it would end as unknown instead of as a retry.
-    long reserve = Math.min(wires.pace().attempt(), millisLeft / 4);
     queue.await(
         user,
-        millisLeft - reserve,
+        millisLeft - wires.pace().reserve(millisLeft),
         () -> {
           slot = queue;
           attempt();
@@ -176,7 +197,9 @@ final class RetryingCall<Q, R> {
 
   private void attempt() {
     long left = millisLeft();
-    if (left <= 0 || abandoned.getAsBoolean() || (failuresInARow > 0 && wires.hasCallerLeft())) {
+    if (millisToBegin(lastReply != null) <= 0
+        || abandoned.getAsBoolean()
+        || (failuresInARow > 0 && wires.hasCallerLeft())) {
       giveUp();
       return;
     }
@@ -184,6 +207,10 @@ final class RetryingCall<Q, R> {
     Optional<String> fault = Wires.sizeFault(asked);
     if (fault.isPresent()) {
       reject(ResultCode.INVALID_ARGUMENT, fault.get());
+      return;
+    }
+    if (!mayPassThrottles(asked)) {
+      releaseSlot();
       return;
     }
     if (slot == null && !acquireSlot(asked, left)) {
@@ -194,20 +221,50 @@ final class RetryingCall<Q, R> {
     String endpoint =
         isRead() && !isRanking(asked) ? wires.ring().forRead() : wires.ring().preferred();
     attempts++;
-    Consumer<UnaryCall.Answer<R>> whenAnswered = answer -> answered(endpoint, answer);
-    if (reading.mayRepeat()) {
-      wires.silenceOf(endpoint).add(this);
-    }
+    Consumer<UnaryCall.Answer<R>> whenAnswered = answer -> answered(endpoint, asked, answer);
     String token = wires.token();
     if (token != null && mayBeBatched(left) && asked instanceof MessageLite message) {
       wires
           .batcherTo(endpoint)
           .add(
               new CallBatcher.Attempt<>(
-                  method, token, message, then -> send(endpoint, asked, then), whenAnswered));
+                  method,
+                  token,
+                  message,
+                  this::millisLeft,
+                  then -> send(endpoint, asked, then),
+                  whenAnswered));
     } else {
       send(endpoint, asked, whenAnswered);
     }
+  }
+
+  /** A relay is never held: its caller learns of a limit at once, from the node. */
+  private boolean mayPassThrottles(Q asked) {
+    return wires.throttles().isEmpty()
+        || wires.isRelay()
+        || !(asked instanceof ExecuteRequest)
+        || throttled(asked).mayGo();
+  }
+
+  private ThrottledCall throttled(Q asked) {
+    if (throttled == null) {
+      throttled =
+          new ThrottledCall(
+              wires,
+              CallKind.of(method, asked, wires.isGateway()).name(),
+              order,
+              () -> millisToBegin(true) <= 0 || millisLeft() <= Throttle.TICK_MILLIS,
+              this::attempt,
+              this::expiredIn);
+    }
+    return throttled;
+  }
+
+  @SuppressWarnings("unchecked") // Only commands are throttled.
+  private void expiredIn(RefusalNote refusal) {
+    lastReply = (R) refusal.toReply();
+    giveUp();
   }
 
   /** The calls of a batch share its deadline, and its failure, which one read's reply can cause. */
@@ -223,15 +280,19 @@ final class RetryingCall<Q, R> {
       return;
     }
     long left = millisLeft();
-    UnaryCall.start(
+    SentMark mark =
+        UnaryCall.start(
             wires.channelTo(endpoint),
             method,
             asked,
             // Who gives a call up that may not be made again gives up what it was for.
             wires.deadlineAfter(
-                reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
-            answer -> wires.loop().guarded(() -> whenAnswered.accept(answer)).run())
-        .cancelUnlessSentInTime(wires);
+                reading.mayRepeat() ? Math.min(left, wires.pace().attemptMax()) : left),
+            answer -> wires.loop().guarded(() -> whenAnswered.accept(answer)).run());
+    mark.cancelUnlessSentInTime(wires);
+    if (reading.mayRepeat()) {
+      mark.leaveTo(wires.silenceOf(endpoint));
+    }
   }
 
   /** Only the node that began a ranking has its later pages, and read replicas take turns. */
@@ -245,12 +306,11 @@ final class RetryingCall<Q, R> {
         || method.equals(TradingGrpc.getQueryMethod());
   }
 
-  private void answered(String endpoint, UnaryCall.Answer<R> answer) {
+  private void answered(String endpoint, Q asked, UnaryCall.Answer<R> answer) {
     if (ended) {
       return;
     }
     underWay = false;
-    wires.silenceOf(endpoint).remove(this);
     if (answer.reply() == null) {
       if (!answer.sent()) {
         attempts--;
@@ -260,6 +320,9 @@ final class RetryingCall<Q, R> {
     }
     wires.routes().forwarded(endpoint, answer.leader(), () -> wires.ring().hint(answer.leader()));
     RefusalNote note = reading.of(answer.reply());
+    if (isThrottled(note) || (throttled != null && !isForAnotherNode(note.code()))) {
+      throttled(asked).answered(note);
+    }
     switch (CommandResult.Kind.of(note.code())) {
       case DONE, REJECTED -> settled(answer.reply(), note);
       case RETRY -> refused(endpoint, answer.reply(), note);
@@ -268,6 +331,12 @@ final class RetryingCall<Q, R> {
         refused(endpoint, answer.reply(), note);
       }
     }
+  }
+
+  private boolean isThrottled(RefusalNote note) {
+    return ThrottledCall.isRateLimit(note)
+        && method.equals(TradingGrpc.getExecuteMethod())
+        && !wires.isRelay();
   }
 
   private void settled(R reply, RefusalNote note) {
@@ -320,7 +389,8 @@ final class RetryingCall<Q, R> {
   }
 
   private void refused(String endpoint, R reply, RefusalNote note) {
-    lastReply = reply;
+    boolean isRefusal = CommandResult.Kind.of(note.code()) == CommandResult.Kind.RETRY;
+    lastReply = isRefusal || lastReply == null ? reply : lastReply;
     failures.answered(endpoint);
     trouble = endpoint + ": " + note.message();
     slot.trouble = trouble;
@@ -340,10 +410,12 @@ final class RetryingCall<Q, R> {
           failuresInARow <= ClientLimits.QUICK_MOVES_MAX
               ? 0
               : wires.pace().pause(failuresInARow - ClientLimits.QUICK_MOVES_MAX - 1));
+    } else if (isThrottled(note)) {
+      attempt();
     } else if (note.retryAfterMillis() > 0) {
-      // One user's rate limit, or one missing price, must not hold up the calls behind it.
+      // One missing price must not hold up the calls behind it.
       releaseSlot();
-      again(wires.pace().jittered(note.retryAfterMillis()));
+      again(wires.pace().retryAfter(note.retryAfterMillis(), ++waits, millisToBegin(true)));
     } else {
       again(wires.pace().backoff(failuresInARow));
     }
@@ -356,7 +428,7 @@ final class RetryingCall<Q, R> {
   private boolean isForTheCallerToWait(RefusalNote note) {
     return wires.isRelay()
         && (Throttling.isRateLimit(note.code(), note.message())
-            || note.retryAfterMillis() > millisLeft() / 2);
+            || note.retryAfterMillis() > Math.min(millisLeft() / 2, millisToBegin(true)));
   }
 
   /** A leader that is cut off knows of no outcome for as long as it is: another may know more. */
@@ -371,8 +443,18 @@ final class RetryingCall<Q, R> {
     if (millis == 0) {
       attempt();
     } else {
-      wires.loop().after(Math.min(millis, millisLeft()), this::attempt);
+      wires.loop().after(Math.min(millis, millisToBegin(lastReply != null)), this::attempt);
     }
+  }
+
+  /**
+   * For how much longer an attempt may begin. A call that was refused keeps its reserve, unless it
+   * has nothing to lose: its outcome is unknown already, or it changes nothing.
+   */
+  private long millisToBegin(boolean wasRefused) {
+    boolean keepsReserve =
+        wasRefused && !uncertain && !isRead() && !method.equals(TradingGrpc.getResolveMethod());
+    return millisLeft() - (keepsReserve ? reserveMillis : 0);
   }
 
   private long millisLeft() {

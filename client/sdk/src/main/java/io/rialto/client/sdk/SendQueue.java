@@ -39,6 +39,17 @@ final class SendQueue {
     pauses.add(new Pause(untilNanos, command));
   }
 
+  /** Keeps a ready command back until {@link #release}. */
+  void hold(PendingCommand command) {
+    remove(command);
+    command.state = PendingCommand.State.THROTTLED;
+  }
+
+  void release(PendingCommand command) {
+    command.state = PendingCommand.State.BLOCKED;
+    offer(command);
+  }
+
   /** Offers those whose pause is over. */
   void endPauses(long now) {
     while (!pauses.isEmpty() && pauses.peek().untilNanos() - now <= 0) {
@@ -74,7 +85,9 @@ final class SendQueue {
 
   private static boolean mayFollow(PendingCommand command) {
     return command.line.unsettledBefore(command.sequence).isEmpty()
-        && (command.previous == null || command.previous.state == PendingCommand.State.OUTSTANDING);
+        && (command.previous == null
+            || (command.previous.state == PendingCommand.State.OUTSTANDING
+                && command.line.hasRoomBehind(command.previous)));
   }
 
   private static boolean isNotBehindAnother(PendingCommand command, CommandStream stream) {

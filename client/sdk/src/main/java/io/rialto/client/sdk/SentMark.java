@@ -8,8 +8,12 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 
-/** Learns from the transport whether one call's request was handed to a connection. */
+/**
+ * Learns from the transport whether one call's request was handed to a connection, and ends the
+ * call if it waits too long for a connection or a reply.
+ */
 final class SentMark extends ClientStreamTracer.Factory {
 
   static final String NO_CONNECTION = "no connection within ";
@@ -22,12 +26,19 @@ final class SentMark extends ClientStreamTracer.Factory {
    */
   private ClientCall<?, ?> unconnected;
 
+  /** Null once it has ended. */
+  private ClientCall<?, ?> open;
+
+  private SilenceWatch watch;
+  private boolean isAbandoned;
+
   synchronized <Q, R> ClientCall<Q, R> newCall(
       Channel channel, MethodDescriptor<Q, R> method, Deadline deadline) {
     ClientCall<Q, R> call =
         channel.newCall(
             method, CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(this));
     unconnected = call;
+    open = call;
     return call;
   }
 
@@ -44,6 +55,30 @@ final class SentMark extends ClientStreamTracer.Factory {
     if (!sent) {
       wires.loop().after(millis, () -> cancelUnlessSent(millis));
     }
+  }
+
+  /** Lets the watch abandon the call, which another node could serve. On the loop. */
+  void leaveTo(SilenceWatch ofItsNode) {
+    if (open != null) {
+      watch = ofItsNode;
+      watch.add(this);
+    }
+  }
+
+  void abandon() {
+    isAbandoned = true;
+    open.cancel("no reply in time", null);
+  }
+
+  /** The call has ended with this status; returns what that means for its attempt. */
+  Status ended(Status status) {
+    open = null;
+    if (watch != null) {
+      watch.remove(this);
+    }
+    return isAbandoned && status.getCode() == Status.Code.CANCELLED
+        ? Status.DEADLINE_EXCEEDED
+        : status;
   }
 
   synchronized void cancelUnlessSent(long millis) {

@@ -67,7 +67,8 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
   }
 
   @Override
-  public void onClose(Status status, Metadata trailers) {
+  public void onClose(Status closing, Metadata trailers) {
+    Status status = mark.ended(closing);
     if (leader.isEmpty()) {
       leader = LeaderHeader.in(trailers);
     }

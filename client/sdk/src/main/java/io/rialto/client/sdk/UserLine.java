@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.trading.Reply;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -14,6 +15,15 @@ final class UserLine {
   private PendingCommand last;
 
   /**
+   * How many commands may be sent without a break. A refusal sends back all behind it too, so after
+   * one this starts from 1, and grows with each result.
+   */
+  private long window = Long.MAX_VALUE;
+
+  /** The latest refusal that has held up the line; null once it has recovered. */
+  private Reply refusal;
+
+  /**
    * The sequences that ended as unknown and may yet apply. Each has the stream of its last attempt,
    * or null if an earlier attempt may apply too.
    */
@@ -22,6 +32,35 @@ final class UserLine {
   /** Null if no command is unfinished. */
   PendingCommand first() {
     return first;
+  }
+
+  Reply refusal() {
+    return refusal;
+  }
+
+  /** A leader has told one of its commands to wait. */
+  void refused(Reply reply) {
+    refusal = reply;
+    window = 1;
+  }
+
+  /** One of its commands waits for a rate limit that has refused another. */
+  void waitsFor(Reply reply) {
+    refusal = reply;
+    window = Math.min(window, ClientLimits.BATCH_COMMANDS_MAX);
+  }
+
+  /** One of its commands has a result. */
+  void progressed() {
+    if (refusal != null && ++window > 2L * ClientLimits.BATCH_COMMANDS_MAX) {
+      window = Long.MAX_VALUE;
+      refusal = null;
+    }
+  }
+
+  /** Whether another command may follow this one, which is under way. */
+  boolean hasRoomBehind(PendingCommand command) {
+    return command.depth + 1 < window;
   }
 
   void append(PendingCommand command) {

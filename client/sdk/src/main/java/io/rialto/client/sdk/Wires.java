@@ -44,7 +44,9 @@ final class Wires {
   private final Map<String, CallBatcher> batchers;
 
   private final Map<String, SilenceWatch> silenceWatches;
+  private final Map<String, LeaderStability> stabilities;
   private final Map<CallKind, CallQueue> queues;
+  private final Throttles throttles;
 
   /** Shown with calls instead of the identity; null in a client's own wires. */
   private final String token;
@@ -84,7 +86,9 @@ final class Wires {
     this.routes = new Routes(this);
     this.batchers = new HashMap<>();
     this.silenceWatches = new HashMap<>();
+    this.stabilities = new HashMap<>();
     this.queues = new HashMap<>();
+    this.throttles = new Throttles();
     this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
     this.closed = new AtomicBoolean();
     this.token = null;
@@ -109,7 +113,9 @@ final class Wires {
     this.routes = shared.routes;
     this.batchers = shared.batchers;
     this.silenceWatches = shared.silenceWatches;
+    this.stabilities = shared.stabilities;
     this.queues = shared.queues;
+    this.throttles = shared.throttles;
     this.endings = shared.endings;
     this.closed = shared.closed;
     this.token = token;
@@ -145,6 +151,12 @@ final class Wires {
         endpoint, first -> new SilenceWatch(new Wires(this, "", null), endpoint));
   }
 
+  /** The same for what is known of a node's leader. */
+  LeaderStability stabilityOf(String endpoint) {
+    return stabilities.computeIfAbsent(
+        endpoint, first -> new LeaderStability(new Wires(this, "", null), endpoint));
+  }
+
   /** The same for a queue. */
   CallQueue queueOf(CallKind kind) {
     return queues.computeIfAbsent(
@@ -154,6 +166,15 @@ final class Wires {
   /** The token of a call that is sent now; null if it must wait for a login. On the loop. */
   String token() {
     return isGateway() ? token : identity.token();
+  }
+
+  Throttles throttles() {
+    return throttles;
+  }
+
+  /** Tells apart the callers that have rate limits of their own. */
+  String login() {
+    return isGateway() ? token : "";
   }
 
   /** Whether each call brings its caller's token. */

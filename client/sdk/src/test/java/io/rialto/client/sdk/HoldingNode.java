@@ -7,6 +7,8 @@ import io.rialto.proto.batch.BatchedResult;
 import io.rialto.proto.batch.BatchesGrpc;
 import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
@@ -18,6 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** A node that holds commands, batched or not, and queries until the test answers them. */
 final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryServer {
@@ -25,6 +28,7 @@ final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryS
   final Deque<Consumer<QueryReply>> queries = new ArrayDeque<>();
   final List<CallBatch> batches = new ArrayList<>();
   boolean takesBatches = true;
+  LongSupplier leaderStableMillis = () -> 0;
   private final String endpoint;
 
   HoldingNode(String endpoint) {
@@ -45,7 +49,7 @@ final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryS
 
   @Override
   public List<ServerServiceDefinition> services() {
-    ServerServiceDefinition probes = new ClusterGrpc.ClusterImplBase() {}.bindService();
+    ServerServiceDefinition probes = new Probes().bindService();
     return takesBatches
         ? List.of(bindService(), probes, new Batches().bindService())
         : List.of(bindService(), probes);
@@ -66,6 +70,17 @@ final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryS
       out.onNext(reply);
       out.onCompleted();
     };
+  }
+
+  private final class Probes extends ClusterGrpc.ClusterImplBase {
+    @Override
+    public void status(StatusRequest request, StreamObserver<NodeStatus> out) {
+      once(out)
+          .accept(
+              NodeStatus.newBuilder()
+                  .setLeaderStableMillis(leaderStableMillis.getAsLong())
+                  .build());
+    }
   }
 
   private final class Batches extends BatchesGrpc.BatchesImplBase {

@@ -211,7 +211,7 @@ class WaitingTest {
   }
 
   @Test
-  void aCallEndsAtItsDeadlineHoweverLateTheNodeWantsItAgain() {
+  void aCallEndsWhenItsReserveBeginsHoweverLateTheNodeWantsItAgain() {
     node.refusal =
         () ->
             ScriptedLog.refusal(ResultCode.OVERLOADED).toBuilder()
@@ -220,7 +220,7 @@ class WaitingTest {
     VirtualClients virtual = new VirtualClients(node);
     try (RialtoClient impatient = virtual.connect(options(Duration.ofSeconds(3)))) {
       assertThat(impatient.request("id-1", add("alice", 1))).isCompleted();
-      assertThat(virtual.elapsed()).hasSeconds(3);
+      assertThat(virtual.elapsed()).hasMillis(2_250);
     }
   }
 
