@@ -42,6 +42,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.log_ins: deque[access_pb2.LogInReply] = deque()
         self.resolves: deque[trading.Reply] = deque()
         self.commands: list[trading.SessionCommand] = []
+        self.timeouts_millis: list[int] = []
         self.summaries: list[trading.SummaryRequest] = []
         self.requests: list[trading.ExecuteRequest] = []
         self.queries: list[trading.QueryRequest] = []
@@ -97,6 +98,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
     def Stream(self, batches: Iterator[trading.CommandBatch], context: Any) -> Iterator[trading.ReplyBatch]:
         self._name_leader(context)
         for batch in batches:
+            self.timeouts_millis.append(batch.timeout_millis)
             for command in batch.commands:
                 reply = self._answer(command, context)
                 yield trading.ReplyBatch(

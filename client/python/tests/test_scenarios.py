@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 import signal
 import socket
@@ -79,7 +80,7 @@ class Stage:
         self._seconds = time.monotonic()
         monkeypatch.setattr(time, "monotonic", lambda: self._seconds)
         # No attempt is given up because the host is busy.
-        monkeypatch.setattr(limits, "ATTEMPT_SECONDS", 60.0)
+        monkeypatch.setattr(limits, "ATTEMPT_SECONDS", math.inf)
         # A call that would be retried for ever on this clock fails its test instead.
         backstop = threading.Timer(30, self.advance, [limits.DEADLINE_SECONDS_MAX])
         backstop.start()

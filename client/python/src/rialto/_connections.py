@@ -14,6 +14,7 @@ from typing import Any
 import grpc
 
 from . import _limits
+from ._open_attempts import OpenAttempts
 from ._turns import Turns
 
 _OPTIONS = (
@@ -41,6 +42,7 @@ class Connection:
             if credentials is None
             else grpc.secure_channel(endpoint, credentials, _OPTIONS)
         )
+        self.attempts = OpenAttempts()
         self.calls = 0
         self.is_retired = False
         self.unrepeatable_calls = 0
@@ -56,6 +58,10 @@ class Connection:
         """For how long calls have had no reply; 0 while one is in flight that could not go on to another node."""
         is_watched = self._stood and self.calls > 0 and self.unrepeatable_calls == 0
         return time.monotonic() - self._heard if is_watched else 0.0
+
+    def seconds_until_probe(self) -> float:
+        """Until the node has to be asked for its status, because it is silent or an attempt is slow."""
+        return min(_limits.SILENCE_SECONDS - self.silent_seconds(), self.attempts.seconds_until_status())
 
     def stand(self, seconds: float) -> None:
         """Waits for the connection; raises NoConnectionError if there is none by then, or the node refuses it."""
@@ -115,10 +121,15 @@ class Connections:
         finally:
             self._give_back(connection, may_repeat)
 
-    def seconds_until_silence(self) -> float:
-        """No connection becomes silent sooner."""
+    def open(self) -> list[Connection]:
+        """Retired ones too, while they have calls."""
         with self._lock:
-            return _limits.SILENCE_SECONDS - max((each.silent_seconds() for each in self._open), default=0.0)
+            return list(self._open)
+
+    def seconds_until_due(self) -> float:
+        """No connection needs a probe sooner, and no attempt is abandoned sooner."""
+        due = (min(each.seconds_until_probe(), each.attempts.seconds_until_overdue()) for each in self.open())
+        return min(due, default=_limits.SILENCE_SECONDS)
 
     def silent(self) -> list[Connection]:
         """Those whose calls have had no reply for too long."""

@@ -27,10 +27,9 @@ class Desk:
 
     def execute(self, command: trading.Command, deadline: float) -> trading.Reply:
         """Blocks until the command has its result; raises what `Client` says of its commands."""
-        with self._turns.take(deadline, command.user) as has_turn:
+        with self._turns.take(deadline - self._calls.reserve_seconds, command.user) as has_turn:
             if not has_turn:
-                message = f"other commands of {command.user} were in flight until the deadline"
-                raise RetryError(ResultCode.OVERLOADED, message)
+                raise self._without_turn(command.user)
             life = self._sessions.life()
             reply = None
             while reply is None:
@@ -43,6 +42,11 @@ class Desk:
                     reply = self._execute_in(session, command, deadline)
             return _result(reply)
 
+    def _without_turn(self, user: str) -> RetryError:
+        reached = (limit.refusal for limit in self._calls.rate_limits if limit.is_reached())
+        causes = "".join(f" ({refusal.message})" for refusal in reached if refusal is not None)
+        return RetryError(ResultCode.OVERLOADED, f"other commands of {user} were in flight until the deadline{causes}")
+
     def _may_send(self, session: Session, command: trading.Command, deadline: float) -> bool:
         """An earlier release would drop an order id, shares or a limit, and execute the rest. False if the session has
         turned out to be of another cluster incarnation."""
@@ -50,7 +54,7 @@ class Desk:
             return True
         ending = self._calls.call(FORMAT, cluster.StatusRequest, deadline)
         if ending.reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
+            raise ending.retry_error("no node could answer")
         if ending.reply.row_form < TERMS_FORMAT:
             need = f"order ids, shares and limit prices need storage format {TERMS_FORMAT}"
             raise RetryError(ResultCode.UNAVAILABLE, f"{need}: ./rialto cluster upgrade")
@@ -167,8 +171,7 @@ def _unsettled(session: Session, handle: Handle, ending: Ending[trading.Reply]) 
         message = f"no final reply by the deadline; it may or may not have been applied{trouble}"
         return UnknownOutcomeError(message, handle)
     session.answered(handle.sequence)
-    code = ResultCode.UNAVAILABLE if ending.reply is None else ending.reply.code
-    return RetryError(code, f"nothing happened by the deadline{trouble}")
+    return RetryError(ending.code, f"nothing happened by the deadline{trouble}")
 
 
 def _result(reply: trading.Reply) -> trading.Reply:

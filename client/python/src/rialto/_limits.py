@@ -24,7 +24,13 @@ PROBE_SECONDS = 1.0
 CONNECT_SECONDS = 1.0
 """For a node to take a connection, before the next node is tried."""
 ATTEMPT_SECONDS = 5.0
-"""For the reply of one attempt, before another node is asked. The slowest price takes some 4 s."""
+"""For the reply of one attempt, before another node is asked, unless the node's status says that it is worked on."""
+SLOW_ATTEMPT_SECONDS = 4.0
+"""Without that reply, before the node is asked for its status; it is asked again after each SILENCE_SECONDS."""
+RESERVE_SECONDS_MAX = 5.0
+"""Before its deadline, a refused call is not sent again, so that it does not end as unknown. At most a quarter."""
+LET_THROUGH_SECONDS = 0.5
+"""Under a rate limit, a call that has not been refused for so long no longer holds up those behind it."""
 SHUNNED_SECONDS = 0.5
 """How long a node is not believed to lead after it could not be reached."""
 FAILURE_SECONDS = 3.0
@@ -37,6 +43,8 @@ PAUSE_SECONDS_MIN = 0.04
 """The first pause between attempts; each next one is twice as long."""
 PAUSE_SECONDS_MAX = 0.5
 """The longest pause between attempts, unless a node asks for a longer one."""
+REFUSED_PAUSE_SECONDS_MAX = 4.0
+"""The pause that a node asks for is doubled with each further refusal, up to this."""
 PAUSE_DOUBLINGS_MAX = 10
 """Failures beyond these make no pause longer."""
 

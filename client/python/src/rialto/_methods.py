@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import queue
+import threading
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Generic, Protocol, TypeVar
 
 import grpc
 
+from . import _limits
 from ._connections import Connection
 from ._contract import access_pb2 as access
 from ._contract import access_pb2_grpc, cluster_pb2_grpc, trading_pb2_grpc
@@ -19,6 +22,8 @@ R = TypeVar("R")
 Metadata = tuple[tuple[str, str], ...]
 
 _STREAM_PATH = "/rialto.trading.v1.Trading/Stream"
+# Java reads the field as a signed integer.
+_TIMEOUT_MILLIS_MAX = 2**31 - 1
 
 
 class Coded(Protocol):
@@ -62,13 +67,16 @@ class Method(Generic[Q, R]):
     """A call.
 
     `invoke` makes it, within so many seconds, and raises NoReplyError; `coded` finds in the reply what the retries
-    have to know. One that may not be repeated is not made again once it may have taken effect.
+    have to know. One that may not be repeated is not made again once it may have taken effect. A command
+    counts against the rate limits of its login. One that settles an unknown outcome tries until its deadline.
     """
 
     invoke: Invoke[Q, R]
     coded: Callable[[R], Coded]
     may_repeat: bool = True
     is_poll: bool = False
+    is_command: bool = False
+    settles: bool = False
 
     def reading(self, coded: Callable[[R], Coded]) -> Method[Q, R]:
         """The same call, whose replies somebody else looks at, too."""
@@ -76,6 +84,28 @@ class Method(Generic[Q, R]):
 
 
 def _unary(stub: Callable[[Any], Any], name: str) -> Invoke[Any, Any]:
+    """An attempt that is abandoned if nobody works on it."""
+
+    def invoke(connection: Connection, request: Any, seconds: float, metadata: Metadata) -> Answer[Any]:
+        if threading.current_thread() is threading.main_thread():
+            # No thread can be started any more (see off_main_thread), and gRPC needs one for a future.
+            return _unwatched(stub, name)(connection, request, min(seconds, _limits.ATTEMPT_SECONDS), metadata)
+        call = getattr(stub(connection.channel), name).future(request, timeout=seconds, metadata=metadata)
+        # The future's own wait would wake ten times a second, for each of thousands of long polls.
+        ended: queue.SimpleQueue[Any] = queue.SimpleQueue()
+        call.add_done_callback(ended.put)
+        with connection.attempts.watching(call):
+            ended.get()
+        if call.code() is not grpc.StatusCode.OK:
+            raise _no_reply(call)
+        return Answer(call.result(), _leader(call.initial_metadata()))
+
+    return invoke
+
+
+def _unwatched(stub: Callable[[Any], Any], name: str) -> Invoke[Any, Any]:
+    """An attempt that waits for all of its seconds."""
+
     def invoke(connection: Connection, request: Any, seconds: float, metadata: Metadata) -> Answer[Any]:
         try:
             reply, call = getattr(stub(connection.channel), name).with_call(request, timeout=seconds, metadata=metadata)
@@ -94,12 +124,14 @@ def _command(
     call = connection.channel.unary_stream(
         _STREAM_PATH, trading.CommandBatch.SerializeToString, trading.ReplyBatch.FromString
     )
-    stream = call(trading.CommandBatch(commands=(request,)), timeout=seconds, metadata=metadata)
+    millis = max(1, min(int(seconds * 1000), _TIMEOUT_MILLIS_MAX))
+    stream = call(trading.CommandBatch(commands=(request,), timeout_millis=millis), timeout=seconds, metadata=metadata)
     try:
-        for batch in stream:
-            for each in batch.replies:
-                if each.sequence == request.sequence:
-                    return Answer(each.reply, _leader(stream.initial_metadata()))
+        with connection.attempts.watching(stream):
+            for batch in stream:
+                for each in batch.replies:
+                    if each.sequence == request.sequence:
+                        return Answer(each.reply, _leader(stream.initial_metadata()))
     except grpc.RpcError as error:
         raise _no_reply(error) from error
     finally:
@@ -108,6 +140,8 @@ def _command(
 
 
 def _no_reply(error: Any) -> NoReplyError:
+    if isinstance(error, grpc.Future) and error.cancelled():
+        return NoReplyError(grpc.StatusCode.DEADLINE_EXCEEDED, "no reply, and the node reports no stable leader")
     return NoReplyError(error.code(), (error.details() or "").partition("\n")[0])
 
 
@@ -131,6 +165,11 @@ def _keys(name: str) -> Invoke[Any, Any]:
     return _unary(access_pb2_grpc.ApiKeysStub, name)
 
 
+def _once(stub: Callable[[Any], Any], name: str) -> Method[Any, Any]:
+    """Who gives a call up that may not be made again gives up what it was for."""
+    return Method(_unwatched(stub, name), _itself, may_repeat=False)
+
+
 TERMS_FORMAT = 6
 """The first storage format in which commands can have an order id, shares or a limit price."""
 
@@ -145,14 +184,18 @@ def _format_known(status: cluster.NodeStatus) -> Coded:
     return trading.Reply(code=trading.NOT_LEADER, leader=trading.Leader(endpoint=endpoint))
 
 
-STATUS: Invoke[cluster.StatusRequest, cluster.NodeStatus] = _unary(cluster_pb2_grpc.ClusterStub, "Status")
-FORMAT: Method[cluster.StatusRequest, cluster.NodeStatus] = Method(STATUS, _format_known)
-COMMAND: Method[trading.SessionCommand, trading.Reply] = Method(_command, _itself)
+STATUS: Invoke[cluster.StatusRequest, cluster.NodeStatus] = _unwatched(cluster_pb2_grpc.ClusterStub, "Status")
+FORMAT: Method[cluster.StatusRequest, cluster.NodeStatus] = Method(
+    _unary(cluster_pb2_grpc.ClusterStub, "Status"), _format_known
+)
+COMMAND: Method[trading.SessionCommand, trading.Reply] = Method(_command, _itself, is_command=True)
 OPEN_SESSION: Method[trading.OpenSessionRequest, trading.OpenSessionReply] = Method(_trading("OpenSession"), _itself)
 END_SESSION: Method[trading.EndSessionRequest, trading.EndSessionReply] = Method(_trading("EndSession"), _itself)
-RESOLVE: Method[trading.ResolveRequest, trading.ResolveReply] = Method(_trading("Resolve"), lambda read: read.reply)
+RESOLVE: Method[trading.ResolveRequest, trading.ResolveReply] = Method(
+    _trading("Resolve"), lambda read: read.reply, settles=True
+)
 SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading("Summary"), _itself)
-EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself)
+EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself, is_command=True)
 QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself)
 POLL = replace(QUERY, is_poll=True)
 LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself)
@@ -160,11 +203,9 @@ LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = 
     _access("LogInWithCertificate"), _itself
 )
 LOG_OUT: Method[access.LogOutRequest, access.AccessReply] = Method(_access("LogOut"), _itself)
-CREATE_KEY: Method[access.CreateKeyRequest, access.KeyReply] = Method(_keys("CreateKey"), _itself, may_repeat=False)
+CREATE_KEY: Method[access.CreateKeyRequest, access.KeyReply] = _once(access_pb2_grpc.ApiKeysStub, "CreateKey")
 LIST_KEYS: Method[access.ListKeysRequest, access.ListKeysReply] = Method(_keys("ListKeys"), _itself)
-REVOKE_KEY: Method[access.RevokeKeyRequest, access.KeyReply] = Method(_keys("RevokeKey"), _itself, may_repeat=False)
+REVOKE_KEY: Method[access.RevokeKeyRequest, access.KeyReply] = _once(access_pb2_grpc.ApiKeysStub, "RevokeKey")
 MAKE_CODE: Method[access.MakeCodeRequest, access.MakeCodeReply] = Method(_access("MakeCode"), _itself)
-PUT_USER: Method[access.PutUserRequest, access.AccessReply] = Method(_access("PutUser"), _itself, may_repeat=False)
-SET_PASSWORD: Method[access.SetPasswordRequest, access.AccessReply] = Method(
-    _access("SetPassword"), _itself, may_repeat=False
-)
+PUT_USER: Method[access.PutUserRequest, access.AccessReply] = _once(access_pb2_grpc.AccessStub, "PutUser")
+SET_PASSWORD: Method[access.SetPasswordRequest, access.AccessReply] = _once(access_pb2_grpc.AccessStub, "SetPassword")

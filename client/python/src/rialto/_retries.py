@@ -6,8 +6,9 @@ import random
 import threading
 import time
 from collections.abc import Callable
+from contextlib import ExitStack
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 from grpc import StatusCode
 
@@ -16,9 +17,10 @@ from ._connections import Connections, NoConnectionError
 from ._endpoints import EndpointRing
 from ._identity import Identity
 from ._methods import Answer, Coded, Metadata, Method, NoReplyError
+from ._rate_limit import RateLimit
 from ._signals import off_main_thread
-from .codes import Family, ResultCode
-from .errors import RejectedError, RialtoError
+from .codes import Family, ResultCode, name_of
+from .errors import RejectedError, RetryError, RialtoError
 
 Q = TypeVar("Q")
 R = TypeVar("R")
@@ -45,7 +47,7 @@ _FOR_ANOTHER_NODE = frozenset({ResultCode.NOT_LEADER, ResultCode.UNAVAILABLE, Re
 class Ending(Generic[R]):
     """How a call ended.
 
-    `reply` settles it if `is_settled`; else time was up, and it is the last refusal, None if there was none.
+    `reply` settles it if `is_settled`; else time was up, and `code` is that of the last refusal, if there was one.
     `is_uncertain`: some attempt may have taken effect without a reply that says so. `trouble` is the last failure.
     """
 
@@ -53,18 +55,34 @@ class Ending(Generic[R]):
     is_settled: bool
     is_uncertain: bool
     trouble: str
+    code: int = ResultCode.UNAVAILABLE
+
+    def retry_error(self, what: str) -> RetryError:
+        """For a call other than a command: the cluster was overloaded, or else unavailable."""
+        code = ResultCode.OVERLOADED if self.code == ResultCode.OVERLOADED else ResultCode.UNAVAILABLE
+        return RetryError(code, f"{what} by the deadline ({self.trouble})")
 
 
 class Calls:
     """Makes calls as one identity, or as nobody. Thread-safe; `closing` ends what is under way."""
 
     def __init__(
-        self, ring: EndpointRing, connections: Connections, closing: threading.Event, identity: Identity | None = None
+        self,
+        ring: EndpointRing,
+        connections: Connections,
+        closing: threading.Event,
+        deadline_seconds: float,
+        identity: Identity | None = None,
     ) -> None:
         self.ring = ring
         self.connections = connections
         self.closing = closing
         self.identity = identity
+        # Sent at the last moment, a call would end as unknown instead of as a retry.
+        self.reserve_seconds = min(_limits.RESERVE_SECONDS_MAX, deadline_seconds / 4)
+        self.commands_limit = RateLimit(" command", closing)
+        self.lookups_limit = RateLimit(" quote lookup", closing)
+        self.rate_limits = (self.commands_limit, self.lookups_limit)
 
     def call(self, method: Method[Q, R], request: Callable[[], Q], deadline: float) -> Ending[R]:
         """Blocks until a reply settles the call or the deadline is there, in the time of `time.monotonic`.
@@ -102,10 +120,13 @@ class _Attempts(Generic[Q, R]):
         self._method = method
         self._request = request
         self._deadline = deadline
-        self._refusal: R | None = None
+        self._begun = time.monotonic()
+        self._endpoint = ""
+        self._refusal: Coded | None = None
         self._is_uncertain = False
         self._trouble = ""
         self._failures_in_a_row = 0
+        self._pauses_asked_in_a_row = 0
 
     def next(self) -> Ending[R] | None:
         """Makes the next attempt, and waits as long as it asks for."""
@@ -114,34 +135,54 @@ class _Attempts(Generic[Q, R]):
         if self._seconds_left() <= 0 or self._calls.closing.is_set():
             return self._give_up()
         begun = time.monotonic()
-        endpoint = self._ring.preferred()
+        self._endpoint = self._ring.preferred()
         try:
             metadata = self._metadata()
-            # Sent at the last moment, a call would end as unknown instead of as a retry.
-            reserve = min(_limits.ATTEMPT_SECONDS, self._seconds_left() / 4)
-            with self._turns.take(self._deadline - reserve) as has_turn:
-                if not has_turn:
-                    self._trouble = self._trouble or "it waited behind the client's other calls"
-                    return self._give_up()
-                if self._calls.closing.is_set():
-                    return None
-                # The calls before it may have found another leader.
-                endpoint = self._ring.preferred()
-                answer = off_main_thread(lambda: self._attempt(endpoint, metadata))
+            answer = off_main_thread(lambda: self._attempt_in_turn(metadata))
         except NoConnectionError as failure:
-            self._failed(endpoint, failure)
-            return None
+            return self._failed(self._endpoint, failure)
         except NoReplyError as failure:
-            return self._lost(endpoint, failure, begun)
+            return self._lost(self._endpoint, failure, begun)
         except RialtoError as failure:
             if not self._is_uncertain:
                 raise
-            return self._give_up(endpoint, failure)
-        return self._answered(endpoint, answer, begun)
+            return self._give_up(self._endpoint, failure)
+        if answer is None:
+            return None if self._calls.closing.is_set() else self._give_up()
+        return self._answered(self._endpoint, answer, begun)
 
     def _metadata(self) -> Metadata:
         identity = self._calls.identity
         return () if identity is None else identity.metadata(self._deadline)
+
+    def _attempt_in_turn(self, metadata: Metadata) -> Answer[R] | None:
+        """None if nothing was sent, because the call's turn did not come in time or the client is closed."""
+        with ExitStack() as turns:
+            for limit in self._limits_to_wait_for():
+                if not turns.enter_context(limit.turn(self._begun, self._latest_start())):
+                    self._refusal = limit.refusal
+                    self._trouble = self._trouble or "it waited for a rate limit"
+                    return None
+            if not turns.enter_context(self._turns.take(self._latest_start())):
+                self._trouble = self._trouble or "it waited behind the client's other calls"
+                return None
+            if self._calls.closing.is_set():
+                return None
+            # The calls before it may have found another leader.
+            self._endpoint = self._ring.preferred()
+            answer = self._attempt(self._endpoint, metadata)
+            if self._method.is_command:
+                for limit in self._calls.rate_limits:
+                    limit.heard(cast(Coded, answer.reply))
+        return answer
+
+    def _limits_to_wait_for(self) -> tuple[RateLimit, ...]:
+        """Only a refusal shows that a command needs a lookup."""
+        if not self._method.is_command:
+            return ()
+        if self._refusal is not None and self._calls.lookups_limit.is_named_by(self._refusal):
+            return (self._calls.lookups_limit, self._calls.commands_limit)
+        return (self._calls.commands_limit,)
 
     def _attempt(self, endpoint: str, metadata: Metadata) -> Answer[R]:
         with self._calls.connections.to(
@@ -149,10 +190,7 @@ class _Attempts(Generic[Q, R]):
         ) as connection:
             if not self.is_awaited:
                 raise NoConnectionError("the caller was interrupted while the connection was made")
-            left = max(0.0, self._seconds_left())
-            # Who gives a call up that may not be made again gives up what it was for.
-            seconds = min(left, _limits.ATTEMPT_SECONDS) if self._method.may_repeat else left
-            return self._method.invoke(connection, self._request(), seconds, metadata)
+            return self._method.invoke(connection, self._request(), max(0.0, self._seconds_left()), metadata)
 
     def _lost(self, endpoint: str, failure: NoReplyError, begun: float) -> Ending[R] | None:
         if failure.status is StatusCode.UNAUTHENTICATED:
@@ -160,8 +198,7 @@ class _Attempts(Generic[Q, R]):
         self._is_uncertain = True
         if failure.status in _FINAL or not self._method.may_repeat:
             return self._give_up(endpoint, failure)
-        self._failed(endpoint, failure)
-        return None
+        return self._failed(endpoint, failure)
 
     def _answered(self, endpoint: str, answer: Answer[R], begun: float) -> Ending[R] | None:
         self._ring.forwarded_to(answer.leader)
@@ -171,55 +208,79 @@ class _Attempts(Generic[Q, R]):
         family = Family.of(coded.code)
         if family in (Family.DONE, Family.REJECTED):
             # Who may no longer ask is not told what became of an earlier attempt.
-            tells = not (self._is_uncertain and coded.code // 1000 == 1)
-            return Ending(answer.reply, tells, self._is_uncertain, coded.message)
-        self._is_uncertain |= family is Family.UNKNOWN
-        return self._refused(endpoint, answer.reply, coded)
+            if self._is_uncertain and coded.code // 1000 == 1:
+                self._trouble = coded.message
+                return self._give_up()
+            return Ending(answer.reply, True, self._is_uncertain, coded.message)
+        if family is Family.UNKNOWN or not self._is_uncertain:
+            self._trouble = f"{endpoint}: {coded.message}"
+        if family is Family.UNKNOWN:
+            self._is_uncertain = True
+        else:
+            self._refusal = coded
+        return self._refused(endpoint, coded)
 
     def _not_logged_in(self, begun: float, why: str) -> Ending[R] | None:
         if self._may_log_in_again(begun):
             return None
         if self._is_uncertain:
-            return Ending(None, False, True, why)
+            self._trouble = why
+            return self._give_up()
         raise RejectedError(ResultCode.NOT_LOGGED_IN, why)
 
     def _may_log_in_again(self, begun: float) -> bool:
         identity = self._calls.identity
         return identity is not None and identity.renew(begun)
 
-    def _failed(self, endpoint: str, failure: Exception) -> None:
+    def _failed(self, endpoint: str, failure: Exception) -> Ending[R] | None:
         """No reply came: the next node is tried at once, but after a round of all of them there are pauses."""
         self._trouble = f"{endpoint}: {failure}"
         self._ring.failed(endpoint)
         self._failures_in_a_row += 1
-        self._pause(_backoff(self._failures_in_a_row - len(self._ring)))
+        self._pauses_asked_in_a_row = 0
+        return self._pause(_backoff(self._failures_in_a_row - len(self._ring)))
 
-    def _refused(self, endpoint: str, reply: R, coded: Coded) -> Ending[R] | None:
-        self._refusal = reply
-        self._trouble = f"{endpoint}: {coded.message}"
+    def _refused(self, endpoint: str, coded: Coded) -> Ending[R] | None:
         if (self._is_uncertain and not self._method.may_repeat) or _needs_upgrade(coded):
             return self._give_up()
+        pauses_asked, self._pauses_asked_in_a_row = self._pauses_asked_in_a_row, 0
+        if self._method.is_command and any(limit.is_named_by(coded) for limit in self._calls.rate_limits):
+            # It waits in the limit's line instead.
+            return self._pause(0.0)
         self._failures_in_a_row += 1
         if coded.code in _FOR_ANOTHER_NODE:
             leader = coded.leader.endpoint
             if leader == endpoint or not self._ring.hint(leader):
                 self._ring.pass_over(endpoint)
             is_quick = self._failures_in_a_row <= _limits.QUICK_MOVES_MAX
-            self._pause(0.0 if is_quick else _jittered(_limits.LEADERLESS_SECONDS))
-        elif coded.retry_after_millis > 0:
-            self._pause(_jittered(coded.retry_after_millis / 1000))
-        else:
-            self._pause(_backoff(self._failures_in_a_row))
-        return None
+            return self._pause(0.0 if is_quick else _jittered(_limits.LEADERLESS_SECONDS))
+        if coded.retry_after_millis > 0:
+            self._pauses_asked_in_a_row = pauses_asked + 1
+            return self._pause(_asked_pause(coded.retry_after_millis / 1000, pauses_asked))
+        return self._pause(_backoff(self._failures_in_a_row))
 
     def _give_up(self, endpoint: str = "", failure: Exception | None = None) -> Ending[R]:
-        if failure is not None:
-            self._trouble = f"{endpoint}: {failure}"
-        return Ending(self._refusal, False, self._is_uncertain, self._trouble)
+        trouble = self._trouble if failure is None else f"{endpoint}: {failure}"
+        refusal = self._refusal
+        if refusal is None:
+            return Ending(None, False, self._is_uncertain, trouble)
+        if self._is_uncertain or refusal.message not in trouble:
+            trouble += f"; the last refusal was {name_of(refusal.code)}: {refusal.message}"
+        return Ending(None, False, self._is_uncertain, trouble, refusal.code)
 
-    def _pause(self, seconds: float) -> None:
+    def _pause(self, seconds: float) -> Ending[R] | None:
+        """Ends a refused call at once if its next attempt would be too late."""
+        is_refused = self._refusal is not None and not self._is_uncertain
+        if is_refused and time.monotonic() + seconds >= self._latest_start():
+            return self._give_up()
         if seconds > 0:
             self._calls.closing.wait(max(0.0, min(seconds, self._seconds_left())))
+        return None
+
+    def _latest_start(self) -> float:
+        """An outcome that is unknown already has nothing to lose by a late attempt."""
+        is_unknown = self._is_uncertain or self._method.settles
+        return self._deadline - (0.0 if is_unknown else self._calls.reserve_seconds)
 
     def _seconds_left(self) -> float:
         return self._deadline - time.monotonic()
@@ -234,6 +295,12 @@ def _needs_upgrade(coded: Coded) -> bool:
 def _jittered(seconds: float) -> float:
     """A quarter more at most, so that those sent away together do not return together."""
     return seconds * random.uniform(1.0, 1.25)
+
+
+def _asked_pause(seconds: float, earlier: int) -> float:
+    """The pause that a node asked for, doubled for each earlier one in a row."""
+    doubled = seconds * 2 ** min(earlier, _limits.PAUSE_DOUBLINGS_MAX)
+    return _jittered(max(seconds, min(doubled, _limits.REFUSED_PAUSE_SECONDS_MAX)))
 
 
 def _backoff(failures: int) -> float:

@@ -46,7 +46,7 @@ class Sessions:
         ending = self._calls.call(OPEN_SESSION, trading.OpenSessionRequest, deadline)
         reply = ending.reply
         if reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"no session could be opened by the deadline ({ending.trouble})")
+            raise ending.retry_error("no session could be opened")
         if reply.code != trading.OK:
             raise RejectedError(reply.code, reply.message)
         self._seen_log.seen(reply.cluster_life, reply.log_index)

@@ -44,8 +44,7 @@ class TypedCalls:
         if ending.is_uncertain:
             message = f"it may or may not have been applied; make the same call again ({ending.trouble})"
             raise UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, message)
-        code = ResultCode.UNAVAILABLE if ending.reply is None else ending.reply.code
-        raise RetryError(code, f"nothing happened by the deadline ({ending.trouble})")
+        raise RetryError(ending.code, f"nothing happened by the deadline ({ending.trouble})")
 
     def query(self, request: Any) -> trading.QueryReply:
         """A linearizable read."""
@@ -54,7 +53,7 @@ class TypedCalls:
         method = POLL if getattr(request, "wait_millis", 0) else QUERY
         ending = self._calls.call(method, lambda: query, time.monotonic() + self.deadline_seconds)
         if ending.reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
+            raise ending.retry_error("no node could answer")
         self._seen_log.seen(ending.reply.cluster_life, ending.reply.log_index)
         return ending.reply
 

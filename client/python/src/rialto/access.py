@@ -24,7 +24,7 @@ from ._process import OwningProcess
 from ._retries import Calls
 from ._secrets import stripped
 from .codes import ResultCode, Role
-from .errors import RejectedError, RetryError, RialtoError
+from .errors import RejectedError, RialtoError
 
 
 @dataclass(frozen=True)
@@ -138,4 +138,4 @@ class Access:
             return ending.reply
         if ending.is_uncertain:
             raise RialtoError(ResultCode.UNKNOWN_OUTCOME, f"it may or may not have happened ({ending.trouble})")
-        raise RetryError(ResultCode.UNAVAILABLE, f"no node did it by the deadline ({ending.trouble})")
+        raise ending.retry_error("no node did it")

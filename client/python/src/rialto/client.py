@@ -30,7 +30,7 @@ from ._silence_watch import watch_silence
 from ._summary_read import SummaryRead
 from ._typed_calls import TypedCalls
 from .access import Access
-from .codes import CommandKind, Consistency, ResultCode
+from .codes import CommandKind, Consistency
 from .errors import Handle, RejectedError, RetryError
 from .trading import Trading
 
@@ -92,9 +92,9 @@ class Client:
         self._ring = EndpointRing(endpoints)
         self._connections = Connections(None if tls is None else Path(tls))
         self._closing = threading.Event()
-        self._anybody = Calls(self._ring, self._connections, self._closing)
+        self._anybody = Calls(self._ring, self._connections, self._closing, self._deadline_seconds)
         self._identity = Identity(Credentials(token, user, password), self._log_in)
-        self._calls = Calls(self._ring, self._connections, self._closing, self._identity)
+        self._calls = Calls(self._ring, self._connections, self._closing, self._deadline_seconds, self._identity)
         self._seen_log = SeenLog()
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
@@ -263,7 +263,7 @@ class Client:
         read = SummaryRead(user, consistency, self._seen_log)
         ending = self._calls.call(SUMMARY.reading(read.answered), read.request, self._deadline())
         if ending.reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
+            raise ending.retry_error("no node could answer")
         if ending.reply.code != trading.OK:
             raise RejectedError(ending.reply.code, ending.reply.message)
         reply = ending.reply
@@ -279,8 +279,11 @@ class Client:
             return
         self._closing.set()
         try:
-            last_calls = Calls(self._ring, self._connections, threading.Event(), self._identity)
-            self._sessions.end(last_calls, time.monotonic() + _limits.END_SESSION_SECONDS)
+            for limit in self._calls.rate_limits:
+                limit.wake()
+            seconds = _limits.END_SESSION_SECONDS
+            last_calls = Calls(self._ring, self._connections, threading.Event(), seconds, self._identity)
+            self._sessions.end(last_calls, time.monotonic() + seconds)
         except (RejectedError, RetryError):
             # The service ends unused sessions itself.
             pass
@@ -307,5 +310,5 @@ class Client:
         else:
             ending = self._anybody.call(LOG_IN_WITH_CERTIFICATE, access_pb2.CertificateRequest, deadline)
         if ending.reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"could not log in by the deadline ({ending.trouble})")
+            raise ending.retry_error("could not log in")
         return ending.reply
