@@ -125,7 +125,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
       }
     }
     if (!accepted.isEmpty()) {
-      sequencer.accept(accepted, asksForLittle);
+      sequencer.accept(accepted, asksForLittle, Timeouts.of(batch));
     }
     if (!refusals.isEmpty()) {
       responder.deliver(refusals);

@@ -173,7 +173,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
             ? gate.admit(identity, request, replyTo)
             : gate.turnAway(identity, request, fault, replyTo);
     if (admitted != null) {
-      sequencer.accept(List.of(admitted));
+      sequencer.accept(List.of(admitted), false, Timeouts.ofCall());
     }
   }
 

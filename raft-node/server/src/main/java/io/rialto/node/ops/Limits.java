@@ -132,6 +132,12 @@ public final class Limits {
   /** How far an attempt's sent_millis may lie from log time, in either direction. */
   public static final long REQUEST_SKEW_MILLIS_MAX = 25_000;
 
+  /**
+   * A command that waits for a price is sent back so long before its attempt's deadline, or a
+   * quarter of the attempt's time if that is less.
+   */
+  public static final int DEADLINE_MARGIN_MILLIS_MAX = 1_000;
+
   /** Characters of a request id. */
   public static final int REQUEST_ID_LENGTH_MAX = 64;
 

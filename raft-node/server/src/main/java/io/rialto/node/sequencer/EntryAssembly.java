@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What goes into the next entry, and what waits for external input before it may: fresh input
@@ -42,6 +43,12 @@ final class EntryAssembly implements InputContext {
     void sendBack(List<Waiting> operations, Refusal first, Refusal behind);
   }
 
+  /** Deadlines that lie this close are met together, so that a long lane is seldom searched. */
+  private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The lane of the operations of no user, which never waits for input. */
+  private static final String NO_USER = "";
+
   private final Surroundings surroundings;
   private final ReplicatedMachine machine;
   private final ExternalInput input;
@@ -66,8 +73,20 @@ final class EntryAssembly implements InputContext {
               "an operation of %d bytes is over the limit of %d"
                   .formatted(operation.bytes(), EntryBuilder.OPERATION_BYTES_MAX));
       surroundings.sendBack(List.of(operation), refusal, refusal);
+    } else if (operation.sentMillis() != 0 && lanes.awaitsInput(operation.laneName())) {
+      addIfTimely(operation, logTimeAt(stampMillis()));
     } else {
       lanes.add(operation);
+    }
+  }
+
+  /** Behind a wait for input, a sender whose clock is off would never learn of that. */
+  private void addIfTimely(Waiting request, long logTime) {
+    if (request.isUntimely(logTime)) {
+      Refusal refusal = Refusal.untimely(request.sentMillis(), logTime);
+      surroundings.sendBack(List.of(request), refusal, refusal);
+    } else {
+      lanes.add(request);
     }
   }
 
@@ -117,10 +136,7 @@ final class EntryAssembly implements InputContext {
   /** Puts a lane's head into the entry, or lets the lane wait for what the head lacks. */
   private void place(Lane lane, EntryBuilder entry, long logTime) {
     Waiting head = lane.waiting.element();
-    String missing =
-        head.command() == null || head.isLookup()
-            ? null
-            : input.missingFor(head.command(), logTime);
+    String missing = missingFor(head, logTime);
     if (head.isUntimely(logTime)) {
       Refusal refusal = Refusal.untimely(head.sentMillis(), logTime);
       endInputWait(lane);
@@ -138,6 +154,67 @@ final class EntryAssembly implements InputContext {
     } else {
       endInputWait(lane);
       entry.add(lane, lanes.takeForEntry(lane));
+    }
+  }
+
+  private String missingFor(Waiting operation, long logTime) {
+    return operation.command() == null || operation.isLookup()
+        ? null
+        : input.missingFor(operation.command(), logTime);
+  }
+
+  /** Until {@link #sendBackOverdue} may have work. */
+  long nanosUntilDeadline() {
+    InputDeadline earliest = lanes.earliestDeadline();
+    return earliest == null ? Long.MAX_VALUE : earliest.nanos() - nanos();
+  }
+
+  /**
+   * Sends back the commands whose deadline has come while they wait for input, their own or that of
+   * a command before them. The fetches go on. Returns whether lanes may have become ready.
+   */
+  boolean sendBackOverdue() {
+    if (nanosUntilDeadline() > 0) {
+      return false;
+    }
+    long byNanos = nanos() + SWEEP_NANOS;
+    for (Lane lane : lanes.overdue(byNanos)) {
+      sendBackFrom(
+          lane,
+          each -> InputDeadline.isDue(each.deadline(), byNanos),
+          input.notInTime(lane.awaitedKey));
+    }
+    return true;
+  }
+
+  /**
+   * Ends the wait of the chosen commands of a lane whose head awaits input. One that repeats an
+   * answered command changes nothing, so it may leave the user's order to get its reply.
+   */
+  private void sendBackFrom(Lane lane, Predicate<Waiting> isChosen, Refusal refusal) {
+    Waiting head = lane.waiting.element();
+    long lackingSinceNanos = lane.lackingInputSinceNanos;
+    List<Waiting> taken = lanes.takeOut(lane, isChosen);
+    if (taken.isEmpty()) {
+      return;
+    }
+    boolean takesHead = taken.get(0) == head;
+    surroundings.waitedForInput(
+        Lane.inputWaitNanos(taken, lackingSinceNanos, nanos())
+            + (takesHead ? Lane.inputWaitNanos(lane.waiting, lackingSinceNanos, nanos()) : 0));
+    List<Waiting> refused = new ArrayList<>();
+    try (StateView view = machine.briefView()) {
+      for (Waiting each : taken) {
+        if (isAnswered(view, each)) {
+          lanes.add(each.asLookupIn(NO_USER));
+        } else {
+          refused.add(each);
+        }
+      }
+    }
+    if (!refused.isEmpty()) {
+      Refusal behind = refusal.forThoseBehind();
+      surroundings.sendBack(refused, refused.get(0) == head ? refusal : behind, behind);
     }
   }
 
@@ -222,17 +299,32 @@ final class EntryAssembly implements InputContext {
   }
 
   @Override
-  public void fail(String key, Refusal refusal, long retryWithinMillis, long logTime) {
+  public void fail(
+      String key, Refusal refusal, long retryWithinMillis, long logTime, boolean isOutage) {
     List<Lane> goOnWaiting = new ArrayList<>();
     for (Lane lane : lanes.takeAwaitingInput(key)) {
       long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos() - lane.awaitingInputSinceNanos);
       if (waitedMillis < retryWithinMillis || mayDoWithout(lane, logTime)) {
         goOnWaiting.add(lane);
       } else {
+        if (isOutage) {
+          sendBackOthersWithoutInput(lane, refusal, logTimeAt(logTime));
+        }
         sendBack(lane, refusal);
       }
     }
     lanes.wakeFirst(goOnWaiting);
+  }
+
+  /** Leaves the head, and the commands of its session, which go back with it. */
+  private void sendBackOthersWithoutInput(Lane lane, Refusal refusal, long logTime) {
+    Waiting head = lane.waiting.element();
+    sendBackFrom(
+        lane,
+        each ->
+            (head.session() == 0 ? each != head : each.session() != head.session())
+                && missingFor(each, logTime) != null,
+        refusal);
   }
 
   private void awaitInput(Lane lane, String key, long logTime) {
@@ -248,7 +340,8 @@ final class EntryAssembly implements InputContext {
 
   private void endInputWait(Lane lane) {
     if (lane.lackingInputSinceNanos != 0) {
-      surroundings.waitedForInput(lane.inputWaitNanos(surroundings.nanos()));
+      surroundings.waitedForInput(
+          Lane.inputWaitNanos(lane.waiting, lane.lackingInputSinceNanos, nanos()));
     }
   }
 

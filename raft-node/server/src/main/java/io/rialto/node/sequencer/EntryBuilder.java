@@ -11,11 +11,11 @@ import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.ShapeLimits;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Puts one log entry together, within the bounds of entries. Used by the sequencer's thread. */
 public final class EntryBuilder {
@@ -38,7 +38,9 @@ public final class EntryBuilder {
    */
   private final Map<Lane, List<Waiting>> byLane = new LinkedHashMap<>();
 
-  private final IdentityHashMap<Waiting, IntConsumer> placeListeners = new IdentityHashMap<>();
+  private record PlaceListener(Waiting operation, IntConsumer listener) {}
+
+  private final List<PlaceListener> placeListeners = new ArrayList<>();
   private int count;
   private int bytes;
   private boolean hasInput;
@@ -129,9 +131,9 @@ public final class EntryBuilder {
     return entry;
   }
 
-  /** If the operation gets into this entry, the listener learns its place, from 1. */
+  /** If an attempt of the command gets into this entry, the listener learns its place, from 1. */
   public void onPlace(Waiting operation, IntConsumer listener) {
-    placeListeners.put(operation, listener);
+    placeListeners.add(new PlaceListener(operation, listener));
   }
 
   /** Adds the next operation of a lane. */
@@ -164,15 +166,14 @@ public final class EntryBuilder {
   }
 
   LogEntry build() {
-    int place = 0;
+    List<Waiting> operations = operations();
     entry.clearOperations();
-    for (Waiting operation : operations()) {
-      place++;
-      entry.addOperations(operation.operation());
-      IntConsumer listener = placeListeners.get(operation);
-      if (listener != null) {
-        listener.accept(place);
-      }
+    operations.forEach(operation -> entry.addOperations(operation.operation()));
+    for (PlaceListener asked : placeListeners) {
+      IntStream.range(0, operations.size())
+          .filter(index -> asked.operation().isAttemptOf(operations.get(index)))
+          .findFirst()
+          .ifPresent(index -> asked.listener().accept(index + 1));
     }
     return entry.build();
   }

@@ -43,6 +43,11 @@ public interface ExternalInput {
   /** The operation now waits for the key, until the {@link InputContext} is told the outcome. */
   default void fetch(String key, Waiting operation, long logTime) {}
 
+  /** Why a command is sent back whose deadline has come while it waited for the key. */
+  default Refusal notInTime(String key) {
+    return Refusal.unavailable(key + " has not arrived in time");
+  }
+
   /** Puts what has arrived into the entry of this number, ahead of its commands. */
   default void supply(EntryBuilder entry, long entryNumber, long logTime) {}
 

@@ -26,6 +26,8 @@ public interface InputContext {
    *
    * @param retryWithinMillis one that has waited less joined late, and gets a fetch of its own
    * @param logTime at which it was fetched
+   * @param isOutage whether any other fetch would take as long to fail: then the commands behind
+   *     them that lack input are sent back too
    */
-  void fail(String key, Refusal refusal, long retryWithinMillis, long logTime);
+  void fail(String key, Refusal refusal, long retryWithinMillis, long logTime, boolean isOutage);
 }

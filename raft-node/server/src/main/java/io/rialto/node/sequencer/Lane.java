@@ -33,6 +33,12 @@ final class Lane {
   /** Tells an entry why there will be no input for the head; null unless that is final. */
   Consumer<EntryBuilder> noInput;
 
+  /** What the head waits for while the state is AWAITING_INPUT. */
+  String awaitedKey;
+
+  /** No command here has an earlier one; null if none has any. */
+  InputDeadline earliestDeadline;
+
   Lane(String user) {
     this.user = user;
   }
@@ -44,11 +50,11 @@ final class Lane {
     noInput = null;
   }
 
-  /** How long all that waits here has been held up together by the input that the head lacks. */
-  long inputWaitNanos(long nowNanos) {
+  /** How long these commands have been held up together by input that is lacking since then. */
+  static long inputWaitNanos(Iterable<Waiting> commands, long sinceNanos, long nowNanos) {
     long waited = 0;
-    for (Waiting each : waiting) {
-      waited += nowNanos - Math.max(lackingInputSinceNanos, each.arrivedNanos());
+    for (Waiting each : commands) {
+      waited += nowNanos - Math.max(sinceNanos, each.arrivedNanos());
     }
     return waited;
   }

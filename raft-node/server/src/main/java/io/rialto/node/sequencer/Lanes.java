@@ -2,13 +2,14 @@ package io.rialto.node.sequencer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The queues of all users. A user's commands leave in the order in which they came; users take
@@ -18,8 +19,11 @@ import java.util.Set;
 final class Lanes {
   private final Map<String, Lane> lanes = new LinkedHashMap<>();
   private final ArrayDeque<Lane> ready = new ArrayDeque<>();
-  private final Map<String, List<Lane>> awaitingInput = new HashMap<>();
+  private final Map<String, Set<Lane>> awaitingInput = new LinkedHashMap<>();
   private int waiting;
+
+  /** No command in a lane that awaits input has an earlier one; null if none has any. */
+  private InputDeadline earliestDeadline;
 
   /** Operations that wait, whatever for: those that want input count too. */
   int waiting() {
@@ -30,9 +34,12 @@ final class Lanes {
     waiting++;
     Lane lane = lanes.computeIfAbsent(operation.laneName(), Lane::new);
     lane.waiting.add(operation);
+    lane.earliestDeadline = InputDeadline.earlier(lane.earliestDeadline, operation.deadline());
     if (lane.state == Lane.State.IDLE) {
       lane.state = Lane.State.READY;
       ready.addLast(lane);
+    } else if (lane.state == Lane.State.AWAITING_INPUT) {
+      watchDeadlines(lane);
     }
   }
 
@@ -44,7 +51,10 @@ final class Lanes {
     Set<Lane> returned = new LinkedHashSet<>();
     operations.forEach(each -> returned.add(lanes.computeIfAbsent(each.laneName(), Lane::new)));
     for (int at = operations.size() - 1; at >= 0; at--) {
-      lanes.get(operations.get(at).laneName()).waiting.addFirst(operations.get(at));
+      Waiting operation = operations.get(at);
+      Lane lane = lanes.get(operation.laneName());
+      lane.waiting.addFirst(operation);
+      lane.earliestDeadline = InputDeadline.earlier(lane.earliestDeadline, operation.deadline());
     }
     waiting += operations.size();
     ready.removeIf(returned::contains);
@@ -52,6 +62,11 @@ final class Lanes {
       putBack(lanes.get(filler));
     }
     wakeFirst(List.copyOf(returned));
+  }
+
+  boolean awaitsInput(String name) {
+    Lane lane = awaitingInput.isEmpty() ? null : lanes.get(name);
+    return lane != null && lane.state == Lane.State.AWAITING_INPUT;
   }
 
   /** The next lane whose turn it is, off the list of ready ones; null if there is none. */
@@ -89,6 +104,71 @@ final class Lanes {
     return taken;
   }
 
+  /**
+   * Takes the chosen commands out of a lane that awaits input, each with those behind it of the
+   * same session, which must not overtake it. If the head is among them, the next has its turn.
+   */
+  List<Waiting> takeOut(Lane lane, Predicate<Waiting> isChosen) {
+    Waiting head = lane.waiting.peek();
+    List<Waiting> taken = new ArrayList<>();
+    Set<Long> sessions = new HashSet<>();
+    lane.earliestDeadline = null;
+    for (int left = lane.waiting.size(); left > 0; left--) {
+      Waiting next = lane.waiting.remove();
+      if (isChosen.test(next) || (next.session() != 0 && sessions.contains(next.session()))) {
+        taken.add(next);
+        sessions.add(next.session());
+      } else {
+        lane.waiting.add(next);
+        lane.earliestDeadline = InputDeadline.earlier(lane.earliestDeadline, next.deadline());
+      }
+    }
+    waiting -= taken.size();
+    if (lane.waiting.peek() != head) {
+      stopAwaitingInput(lane);
+      lane.headLeft();
+      putBack(lane);
+    } else {
+      watchDeadlines(lane);
+    }
+    return taken;
+  }
+
+  private void stopAwaitingInput(Lane lane) {
+    Set<Lane> others = awaitingInput.get(lane.awaitedKey);
+    if (others != null && others.remove(lane) && others.isEmpty()) {
+      awaitingInput.remove(lane.awaitedKey);
+    }
+  }
+
+  /** Before this, {@link #overdue} finds nothing; null if it never will as things stand. */
+  InputDeadline earliestDeadline() {
+    return earliestDeadline;
+  }
+
+  /**
+   * The lanes that await input and may have a command whose deadline comes by then. Each must be
+   * given to {@link #takeOut}.
+   */
+  List<Lane> overdue(long byNanos) {
+    List<Lane> overdue = new ArrayList<>();
+    earliestDeadline = null;
+    for (Set<Lane> ofKey : awaitingInput.values()) {
+      for (Lane lane : ofKey) {
+        if (InputDeadline.isDue(lane.earliestDeadline, byNanos)) {
+          overdue.add(lane);
+        } else {
+          watchDeadlines(lane);
+        }
+      }
+    }
+    return overdue;
+  }
+
+  private void watchDeadlines(Lane lane) {
+    earliestDeadline = InputDeadline.earlier(earliestDeadline, lane.earliestDeadline);
+  }
+
   void awaitApplied(Lane lane, long nowNanos) {
     lane.state = Lane.State.AWAITING_APPLIED;
     lackInput(lane, nowNanos);
@@ -100,7 +180,9 @@ final class Lanes {
       lane.awaitingInputSinceNanos = nowNanos;
     }
     lackInput(lane, nowNanos);
-    awaitingInput.computeIfAbsent(key, ignored -> new ArrayList<>()).add(lane);
+    lane.awaitedKey = key;
+    awaitingInput.computeIfAbsent(key, ignored -> new LinkedHashSet<>()).add(lane);
+    watchDeadlines(lane);
   }
 
   private static void lackInput(Lane lane, long nowNanos) {
@@ -113,8 +195,8 @@ final class Lanes {
    * The lanes that wait for the key's input, in the order in which they came; they no longer do.
    */
   List<Lane> takeAwaitingInput(String key) {
-    List<Lane> taken = awaitingInput.remove(key);
-    return taken == null ? List.of() : taken;
+    Set<Lane> taken = awaitingInput.remove(key);
+    return taken == null ? List.of() : List.copyOf(taken);
   }
 
   /** Makes lanes ready ahead of all others, in this order. */

@@ -78,8 +78,17 @@ public record Refusal(
   static Refusal predecessorSentBack(Refusal predecessors) {
     return new Refusal(
         ResultCode.PREDECESSOR_MISSING,
-        "the user's previous command was sent back; send that one first",
+        "the user's previous command was sent back; send that one first: " + predecessors.message,
         predecessors.retryAfterMillis,
+        null);
+  }
+
+  /** For a command that was held up by the one that gets this refusal. */
+  Refusal forThoseBehind() {
+    return new Refusal(
+        code,
+        "it waited behind an earlier command of the same user: " + message,
+        retryAfterMillis,
         null);
   }
 

@@ -32,15 +32,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A user's commands keep their order and users never wait for each other ({@link
  * EntryAssembly}). A command that lacks {@link ExternalInput} waits at the head of its lane until
- * that has arrived. A batch is closed as soon as no entry is under way, or one is and there is much
- * for another ({@link EntryAssembly#mayFill}), so batches grow with the load. What waits belongs to
- * the term: when leadership is lost it is sent back, never submitted later.
+ * that has arrived, or its {@link InputDeadline} has come. A batch is closed as soon as no entry is
+ * under way, or one is and there is much for another ({@link EntryAssembly#mayFill}), so batches
+ * grow with the load. What waits belongs to the term: when leadership is lost it is sent back,
+ * never submitted later.
  *
  * <p>Everything private here runs on the {@link EventLoop}, which blocks only for the log to take
  * an entry, and for the store where it looks at an account. The class has no thread, clock or
  * connection of its own, so the simulation runs it unchanged.
  */
 public final class Sequencer implements AutoCloseable {
+  /** The timeout of a caller who waits for as long as it takes. */
+  public static final long NO_TIMEOUT = Long.MAX_VALUE;
+
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
 
@@ -135,6 +139,16 @@ public final class Sequencer implements AutoCloseable {
    *     others have under way
    */
   public void accept(List<Waiting> operations, boolean sure) {
+    accept(operations, sure, NO_TIMEOUT);
+  }
+
+  /**
+   * The same.
+   *
+   * @param timeoutNanos for how long from now their caller waits, or {@link #NO_TIMEOUT}: shortly
+   *     before that, those that still wait for input are sent back
+   */
+  public void accept(List<Waiting> operations, boolean sure, long timeoutNanos) {
     if (!answers.owe(operations, sure)) {
       Refusal refusal =
           Refusal.overloaded(
@@ -142,7 +156,9 @@ public final class Sequencer implements AutoCloseable {
                   + " commands wait on this node, or too many large ones");
       loop.execute(() -> answers.sendBack(operations, refusal, refusal));
     } else {
-      loop.execute(() -> enqueue(operations));
+      InputDeadline deadline =
+          timeoutNanos == NO_TIMEOUT ? null : InputDeadline.of(clock.nanos(), timeoutNanos);
+      loop.execute(() -> enqueue(operations, deadline));
     }
   }
 
@@ -274,8 +290,12 @@ public final class Sequencer implements AutoCloseable {
 
   private long turn() {
     submitEntries();
+    if (assembly.sendBackOverdue()) {
+      submitEntries();
+    }
     if (!stopped()) {
-      return waitMillis();
+      long untilDeadlineMillis = TimeUnit.NANOSECONDS.toMillis(assembly.nanosUntilDeadline());
+      return Math.min(waitMillis(), Math.max(0, untilDeadlineMillis) + 1);
     }
     for (EntryInFlight entry : List.copyOf(inFlight.values())) {
       settled(entry, null, new NotReplicatedException("the node stopped", true, null));
@@ -317,7 +337,7 @@ public final class Sequencer implements AutoCloseable {
     return stopping && (inFlight.isEmpty() || clock.nanos() - stopDeadlineNanos > 0);
   }
 
-  private void enqueue(List<Waiting> operations) {
+  private void enqueue(List<Waiting> operations, InputDeadline deadline) {
     Optional<Refusal> closed =
         machine
             .dispute()
@@ -330,11 +350,26 @@ public final class Sequencer implements AutoCloseable {
       answers.sendBack(byNeed.get(false), refusal, refusal);
       byNeed.get(true).forEach(assembly::add);
     } else if (takesCommands()) {
-      operations.forEach(this::admit);
+      operations.forEach(operation -> admit(withDeadline(operation, deadline)));
     } else {
       Refusal refusal = refusalNow();
       answers.sendBack(operations, refusal, refusal);
     }
+  }
+
+  /** A request also stops waiting for input before its timestamp gets too old for the log. */
+  private Waiting withDeadline(Waiting operation, InputDeadline ofCaller) {
+    InputDeadline deadline = ofCaller;
+    if (operation.sentMillis() != 0) {
+      long leftMillis =
+          operation.sentMillis()
+              + Limits.REQUEST_SKEW_MILLIS_MAX
+              - assembly.logTimeAt(stamps.millis());
+      deadline =
+          InputDeadline.earlier(
+              ofCaller, InputDeadline.of(clock.nanos(), TimeUnit.MILLISECONDS.toNanos(leftMillis)));
+    }
+    return deadline == null ? operation : operation.until(deadline);
   }
 
   private void admit(Waiting operation) {

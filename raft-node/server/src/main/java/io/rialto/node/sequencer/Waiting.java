@@ -18,6 +18,7 @@ import io.rialto.proto.trading.Command;
  * @param arrivedNanos when it was received ({@link System#nanoTime})
  * @param sentMillis when its client says it sent it; 0 if it does not
  * @param fault if not null, it never gets into the log, and is refused with this after a barrier
+ * @param deadline when it is sent back if it still waits for input; null for never
  */
 public record Waiting(
     LoggedOperation operation,
@@ -29,7 +30,8 @@ public record Waiting(
     ReplyTo replyTo,
     long arrivedNanos,
     long sentMillis,
-    Refusal fault) {
+    Refusal fault,
+    InputDeadline deadline) {
 
   /** An operation received at a time ({@link System#nanoTime}). */
   static Waiting of(
@@ -47,6 +49,7 @@ public record Waiting(
         replyTo,
         arrivedNanos,
         0,
+        null,
         null);
   }
 
@@ -61,7 +64,8 @@ public record Waiting(
         replyTo,
         arrivedNanos,
         millis,
-        fault);
+        fault,
+        deadline);
   }
 
   Waiting withFault(Refusal found) {
@@ -75,22 +79,49 @@ public record Waiting(
         replyTo,
         arrivedNanos,
         sentMillis,
-        found);
+        found,
+        deadline);
+  }
+
+  Waiting until(InputDeadline limit) {
+    return new Waiting(
+        operation,
+        command,
+        laneName,
+        isLookup,
+        bytes,
+        attempt,
+        replyTo,
+        arrivedNanos,
+        sentMillis,
+        fault,
+        limit);
   }
 
   /** The same in its caller's lane: it only asks for a recorded reply. */
   Waiting asLookup() {
+    return asLookupIn(caller());
+  }
+
+  Waiting asLookupIn(String lane) {
     return new Waiting(
         operation,
         command,
-        caller(),
+        lane,
         true,
         bytes,
         attempt,
         replyTo,
         arrivedNanos,
         sentMillis,
-        fault);
+        fault,
+        deadline);
+  }
+
+  /** Whether both are the same command: this very operation, or another attempt of it. */
+  public boolean isAttemptOf(Waiting other) {
+    return this == other
+        || (attempt != null && attempt.equals(other.attempt) && command.equals(other.command));
   }
 
   /** The user who sent it; empty without a login. */

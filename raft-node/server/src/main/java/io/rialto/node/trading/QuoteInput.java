@@ -189,6 +189,11 @@ public final class QuoteInput implements ExternalInput {
         command.getNumber() == 0 ? operation : null);
   }
 
+  @Override
+  public Refusal notInTime(String symbol) {
+    return noPrice(symbol, "the lookup has not ended in time, and goes on", 0);
+  }
+
   private QuoteAsk lookup(
       String symbol, String user, long number, long logTime, boolean forTrigger) {
     return new QuoteAsk(
@@ -472,10 +477,13 @@ public final class QuoteInput implements ExternalInput {
       context.proceedWithout(
           ask.symbol(), entry -> FinalAnswers.addTo(entry, ask.symbol(), unavailable.rejection()));
     } else {
-      long retryWithinMillis =
-          unavailable.reason() == Reason.NOT_IN_TIME ? Limits.QUOTE_DEADLINE_MILLIS * 9L / 10 : 0;
+      boolean wasSlow = unavailable.reason() == Reason.NOT_IN_TIME;
       context.fail(
-          ask.symbol(), noPrice(ask.symbol(), unavailable), retryWithinMillis, ask.logTimeMillis());
+          ask.symbol(),
+          noPrice(ask.symbol(), unavailable),
+          wasSlow ? Limits.QUOTE_DEADLINE_MILLIS * 9L / 10 : 0,
+          ask.logTimeMillis(),
+          wasSlow && OrderChecks.concernsAll(unavailable));
     }
   }
 
@@ -492,11 +500,13 @@ public final class QuoteInput implements ExternalInput {
   }
 
   private static Refusal noPrice(String symbol, QuoteUnavailableException failure) {
-    String message = "no price of " + symbol + ": " + failure.getMessage();
-    if (failure.reason() == Reason.DESK_FULL) {
-      return Refusal.overloaded(message);
-    }
-    int pauseMillis = (int) Math.min(failure.pauseMillis(), Limits.RETRY_QUOTE_MILLIS_MAX);
+    Refusal refusal = noPrice(symbol, failure.getMessage(), failure.pauseMillis());
+    return failure.reason() == Reason.DESK_FULL ? Refusal.overloaded(refusal.message()) : refusal;
+  }
+
+  private static Refusal noPrice(String symbol, String why, long askedPauseMillis) {
+    String message = "no price of " + symbol + ": " + why;
+    int pauseMillis = (int) Math.min(askedPauseMillis, Limits.RETRY_QUOTE_MILLIS_MAX);
     return new Refusal(
         ResultCode.QUOTE_UNAVAILABLE, message, Math.max(RETRY_QUOTE_MILLIS, pauseMillis), null, 0);
   }

@@ -44,7 +44,15 @@ public final class TestStream implements StreamObserver<ReplyBatch> {
   }
 
   public void send(SessionCommand... commands) {
-    out.onNext(CommandBatch.newBuilder().addAllCommands(Arrays.asList(commands)).build());
+    sendWithin(0, commands);
+  }
+
+  public void sendWithin(int timeoutMillis, SessionCommand... commands) {
+    out.onNext(
+        CommandBatch.newBuilder()
+            .addAllCommands(Arrays.asList(commands))
+            .setTimeoutMillis(timeoutMillis)
+            .build());
   }
 
   public void send(long sequence, long predecessor, Command command) {
