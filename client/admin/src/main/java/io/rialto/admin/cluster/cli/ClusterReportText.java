@@ -70,6 +70,7 @@ final class ClusterReportText {
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
     PriceHealth prices = prices(report);
+    PriceFaultText.lines(prices).forEach(line -> text.append(line).append(System.lineSeparator()));
     Stream.of(
             unchecked(prices),
             PriceProblems.halted(prices.getHaltedByMove()),
@@ -274,7 +275,8 @@ final class ClusterReportText {
     ObjectNode quoteProxy = json(report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> addFigures(quoteProxy, figures));
     PriceHealth prices = prices(report);
-    json.putObject("prices")
+    ObjectNode pricesJson = json.putObject("prices");
+    pricesJson
         .put("source", prices.getSourceName())
         .put(
             "model",
@@ -286,6 +288,7 @@ final class ClusterReportText {
         .put("uncheckedReason", prices.getUncheckedReason())
         .put("valuationsWaiting", prices.getValuationsWaiting())
         .put("haltedByMove", prices.getHaltedByMove());
+    PriceFaultText.addTo(pricesJson, prices);
     json.set("quoteProxy", quoteProxy);
     json.set("quoteSimulator", json(report.quoteSimulator()));
     return json;

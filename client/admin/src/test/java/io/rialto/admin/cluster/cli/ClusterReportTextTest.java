@@ -8,10 +8,12 @@ import io.rialto.admin.cluster.HashComparison;
 import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.ConnectionFailure.Kind;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ClusterReportTextTest {
@@ -99,6 +101,34 @@ class ClusterReportTextTest {
         .contains("n1: a-later-cause: 100% broken", "not healthy: n1.");
     assertThat(ClusterReportText.json(sick).at("/nodes/0/problems").toString())
         .isEqualTo("[{\"cause\":\"a-later-cause\",\"detail\":\"100% broken\"}]");
+  }
+
+  @Test
+  void missingPricesAreNamedAndLeaveTheClusterHealthy() {
+    NodeStatus.Builder status = NodeStatus.newBuilder().setRole(Role.LEADER).setReady(true);
+    PriceHealth.Builder prices = status.getQuotesBuilder().getHealthBuilder();
+    Supplier<ClusterReport> report = () -> report(Optional.of("n1"), node("n1", status.build()));
+    assertThat(ClusterReportText.table(report.get())).doesNotContainIgnoringCase("prices");
+
+    prices.setOutageReason("PROXY_DOWN");
+    assertThat(ClusterReportText.table(report.get()))
+        .contains("No new prices: the leader was started without --quote-proxy.");
+
+    prices
+        .addProxyFaultsBuilder()
+        .setEndpoint("p:1")
+        .setReason("PROXY_DOWN")
+        .setDetail("p is down");
+    assertThat(ClusterReportText.table(report.get())).contains("No new prices: p is down.");
+    assertThat(report.get().isHealthy()).isTrue();
+    assertThat(ClusterReportText.json(report.get()).get("prices").toString())
+        .contains(
+            "\"outageReason\":\"PROXY_DOWN\",\"proxyFaults\":[{\"endpoint\":\"p:1\","
+                + "\"reason\":\"PROXY_DOWN\",\"detail\":\"p is down\",\"ageMinutes\":0}]");
+
+    prices.clearOutageReason().getProxyFaultsBuilder(0).setAgeMinutes(3);
+    assertThat(ClusterReportText.table(report.get()))
+        .contains("Prices need another quote proxy: p is down (last tried 3 min ago).");
   }
 
   @Test

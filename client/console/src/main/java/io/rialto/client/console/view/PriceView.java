@@ -24,9 +24,16 @@ record PriceView(PriceHealth health) {
         .put("dayLeft", source.hasPerDay() ? Long.valueOf(source.getDayLeft()) : null)
         .put("uncheckedReason", health.getUncheckedReason())
         .put("uncheckedText", PriceProblems.unchecked(health.getUncheckedReason()))
+        .put("outageText", outageText())
         .put("uncheckedSymbols", health.getUncheckedSymbols())
         .put("valuationsWaiting", health.getValuationsWaiting())
         .put("haltedByMove", health.getHaltedByMove());
+  }
+
+  /** A sentence that says why no prices arrive; empty if the leader knows no cause. */
+  String outageText() {
+    String cause = PriceProblems.text(health.getOutageReason());
+    return cause.isEmpty() ? "" : Character.toUpperCase(cause.charAt(0)) + cause.substring(1) + ".";
   }
 
   Optional<Verdict> trouble() {

@@ -148,7 +148,7 @@ record Verdict(Level level, String text, String help) {
       return Optional.of(
           new Verdict(
               Level.WARNING,
-              "No prices arrive.",
+              ("No prices arrive. " + new PriceView(cluster.prices()).outageText()).strip(),
               "Check the quote proxy and its source: ./rialto cluster status"));
     }
     Optional<Verdict> broken =

@@ -111,6 +111,19 @@ class FramesTest {
   }
 
   @Test
+  void whenRequestsForPricesFailTheCauseIsNamed() {
+    NodeStatus.Builder status = status("n1", Role.LEADER, 1);
+    status.getQuotesBuilder().setFailing(true).getHealthBuilder().setOutageReason("SOURCE_DOWN");
+
+    JsonNode frame = frame(NodeView.unheard("n1", "n1:7000").answered(status.build(), 1_000, 3));
+
+    assertThat(frame.at("/verdict/text").asText())
+        .endsWith("No prices arrive. The price source does not answer.");
+    assertThat(frame.at("/prices/outageText").asText())
+        .isEqualTo("The price source does not answer.");
+  }
+
+  @Test
   void uncheckedOrdersAndHaltsAreWarningsBesideTheSourceAndItsBudget() {
     NodeStatus.Builder status = status("n1", Role.LEADER, 1);
     PriceHealth.Builder health =

@@ -1,8 +1,11 @@
 package io.rialto.node.trading.quotes;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.CertificateFailure;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.QuoteProxyStatusRequest;
@@ -47,6 +50,19 @@ final class ProxyLink {
     quotes
         .withDeadlineAfter(Limits.QUOTE_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .status(QuoteProxyStatusRequest.getDefaultInstance(), answer);
+  }
+
+  /** Why a call has got no answer, in an operator's words. */
+  static String whyUnreached(Status status) {
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      return "no reply within " + Limits.QUOTE_CALL_MILLIS_MAX + " ms";
+    }
+    if (status.getCause() == null) {
+      return status.asException().getMessage();
+    }
+    String reasons = Reasons.of(status.getCause());
+    return CertificateFailure.of(status.getCause())
+        .orElse(reasons.contains("Connection refused") ? "connection refused" : reasons);
   }
 
   /** Left alone, a channel that could not connect tries again after up to two minutes. */

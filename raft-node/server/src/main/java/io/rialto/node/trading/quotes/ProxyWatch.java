@@ -1,84 +1,171 @@
 package io.rialto.node.trading.quotes;
 
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.cluster.ProxyFault;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.shape.PriceProblems;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.slf4j.event.Level;
 
-/** What the quote proxy in use says of its source, and whether any proxy answers. Thread-safe. */
-final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
-  /** So that one call to a proxy that is starting raises no alarm. */
-  private static final int SILENT_ROUNDS_MIN = 2;
+/**
+ * What the quote proxy in use says of its source, and which proxies can give no new prices. A proxy
+ * is named by its place in the node's list. Thread-safe.
+ */
+final class ProxyWatch {
+  /**
+   * While another proxy works, one whose source has failed is not asked again, for days perhaps.
+   */
+  private static final long UNUSED_FAULT_MINUTES_MAX = 10;
 
-  private final List<ProxyLink> proxies;
-  private QuoteProxyStatus latest = QuoteProxyStatus.getDefaultInstance();
-  private boolean isAsking;
-  private boolean hasAnswered;
-  private long failuresInARow;
+  private record Watched(ProxyLink link, ProxyCondition condition, ProxyAlarm alarm) {}
 
-  ProxyWatch(List<ProxyLink> proxies) {
-    this.proxies = proxies;
+  private final LongSupplier nanos;
+  private final BiConsumer<Level, String> log;
+  private List<Watched> proxies;
+  private int preferredPlace;
+
+  ProxyWatch(List<ProxyLink> links, LongSupplier nanos, BiConsumer<Level, String> log) {
+    this.nanos = nanos;
+    this.log = log;
+    proxies = links.stream().map(this::watch).toList();
   }
 
-  /** Asks the preferred proxy, or after a failure the next one. On the desk's thread. */
-  synchronized void poll(int preferredPlace) {
-    if (isAsking || proxies.isEmpty()) {
-      return;
+  private Watched watch(ProxyLink link) {
+    return new Watched(link, new ProxyCondition(link.endpoint(), nanos), new ProxyAlarm(log));
+  }
+
+  /** Logs what has changed, and asks every proxy for its status. On the desk's thread. */
+  synchronized void poll() {
+    boolean isOutage = !outage().isEmpty();
+    for (Watched proxy : proxies) {
+      proxy.alarm().saw(proxy.condition(), isOutage, nanos.getAsLong());
+      if (proxy.condition().beginAsking()) {
+        if (proxy.condition().hasFailed()) {
+          proxy.link().connectAtOnce();
+        }
+        proxy.link().status(new Answer(proxy.condition()));
+      }
     }
-    isAsking = true;
-    ProxyLink proxy = proxies.get((int) ((preferredPlace + failuresInARow) % proxies.size()));
-    if (failuresInARow > 0) {
-      proxy.connectAtOnce();
-    }
-    proxy.status(this);
   }
 
   synchronized void forget() {
-    latest = QuoteProxyStatus.getDefaultInstance();
-    hasAnswered = false;
-    failuresInARow = 0;
+    proxies = proxies.stream().map(proxy -> watch(proxy.link())).toList();
   }
 
-  synchronized boolean isSilent() {
-    return !proxies.isEmpty() && failuresInARow / proxies.size() >= SILENT_ROUNDS_MIN;
+  /** The proxy has given a valid quote, and is the preferred one from now on. */
+  synchronized void priced(int place, boolean isCached) {
+    preferredPlace = place;
+    at(place).priced(isCached);
   }
 
-  /** Empty until a proxy has answered, or all have failed to. */
+  synchronized void failed(int place, String symbol, FailedCall call, long retryAfterMillis) {
+    at(place).failed(symbol, call, retryAfterMillis);
+  }
+
+  synchronized boolean isMute(int place) {
+    return at(place).isMute();
+  }
+
+  synchronized boolean hasFault(int place) {
+    return at(place).fault().isPresent();
+  }
+
+  /** Why no proxy can give new prices, out of {@link PriceProblems}; empty if one can. */
+  synchronized String outage() {
+    List<String> reasons = faults().stream().map(ProxyFault::getReason).toList();
+    if (reasons.size() < proxies.size()) {
+      return "";
+    }
+    return reasons.stream()
+        .filter(reason -> !reason.equals(PriceProblems.PROXY_DOWN))
+        .findFirst()
+        .orElse(PriceProblems.PROXY_DOWN);
+  }
+
+  /** Empty until the proxy in use has answered, or all have failed to. */
   synchronized Optional<HttpSourceStatus> budget() {
-    return hasAnswered || failuresInARow >= proxies.size()
-        ? Optional.of(latest.getHttpSource())
-        : Optional.empty();
+    return inUse().map(QuoteProxyStatus::getHttpSource);
   }
 
   synchronized PriceHealth health() {
+    QuoteProxyStatus latest = inUse().orElse(QuoteProxyStatus.getDefaultInstance());
+    String outage = outage();
     PriceHealth.Builder health =
         PriceHealth.newBuilder()
-            .setSourceName(latest.getSourceName())
+            .setSourceName(sourceName(latest))
             .setPriceModel(latest.getPriceModel())
-            .setProxySilent(isSilent());
+            .setProxySilent(!proxies.isEmpty() && outage.equals(PriceProblems.PROXY_DOWN))
+            .setOutageReason(outage);
+    faults().stream()
+        .filter(fault -> !outage.isEmpty() || fault.getAgeMinutes() < UNUSED_FAULT_MINUTES_MAX)
+        .forEach(health::addProxyFaults);
     if (latest.hasHttpSource()) {
-      health.setHttpSource(latest.getHttpSource()).setSourceName(latest.getHttpSource().getName());
+      health.setHttpSource(latest.getHttpSource());
     }
     return health.build();
   }
 
-  @Override
-  public synchronized void onNext(QuoteProxyStatus status) {
-    latest = status;
-    hasAnswered = true;
-    failuresInARow = 0;
+  static String sourceName(QuoteProxyStatus status) {
+    return status.hasHttpSource() ? status.getHttpSource().getName() : status.getSourceName();
   }
 
-  @Override
-  public synchronized void onError(Throwable failure) {
-    failuresInARow++;
-    isAsking = false;
+  /** The status of the first proxy that has not failed; if all have, the last that one gave. */
+  private Optional<QuoteProxyStatus> inUse() {
+    List<ProxyCondition> inTurn =
+        IntStream.range(0, proxies.size())
+            .mapToObj(turn -> at((preferredPlace + turn) % proxies.size()))
+            .toList();
+    for (ProxyCondition proxy : inTurn) {
+      if (!proxy.hasFailed()) {
+        return proxy.status();
+      }
+    }
+    return inTurn.stream()
+        .flatMap(proxy -> proxy.status().stream())
+        .findFirst()
+        .or(() -> Optional.of(QuoteProxyStatus.getDefaultInstance()));
   }
 
-  @Override
-  public synchronized void onCompleted() {
-    isAsking = false;
+  private List<ProxyFault> faults() {
+    return proxies.stream().flatMap(proxy -> proxy.condition().fault().stream()).toList();
+  }
+
+  private ProxyCondition at(int place) {
+    return proxies.get(place).condition();
+  }
+
+  private final class Answer implements StreamObserver<QuoteProxyStatus> {
+    private final ProxyCondition proxy;
+    private QuoteProxyStatus status = QuoteProxyStatus.getDefaultInstance();
+
+    Answer(ProxyCondition proxy) {
+      this.proxy = proxy;
+    }
+
+    @Override
+    public void onNext(QuoteProxyStatus answer) {
+      status = answer;
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      synchronized (ProxyWatch.this) {
+        proxy.unanswered(Status.fromThrowable(failure));
+      }
+    }
+
+    @Override
+    public void onCompleted() {
+      synchronized (ProxyWatch.this) {
+        proxy.answered(status);
+      }
+    }
   }
 }

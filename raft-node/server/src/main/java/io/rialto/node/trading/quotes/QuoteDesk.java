@@ -13,11 +13,11 @@ import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.shape.QuoteFailures;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
  * Gets prices from the quote proxies: one request a symbol, a bounded number at once, the proxies
  * in turn when one fails, until a deadline. What it hands out has passed {@link QuoteCheck}.
  *
- * <p>All its state belongs to one thread, which never blocks. Callers may be on any thread and are
+ * <p>Only one thread, which never blocks, changes its state. Callers may be on any thread and are
  * never blocked; futures complete on the desk's thread.
  */
 public final class QuoteDesk implements QuoteSource, AutoCloseable {
@@ -50,7 +50,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
             made.setDaemon(true);
             return made;
           });
-  private final Map<String, Flight> flights = new HashMap<>();
+  private final Map<String, Flight> flights = new ConcurrentHashMap<>();
   private final ArrayDeque<Flight> commandsWaiting = new ArrayDeque<>();
   private final ArrayDeque<Flight> refreshesWaiting = new ArrayDeque<>();
   private int outstanding;
@@ -85,7 +85,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     final QuoteAsk ask;
     final long askedAtNanos = nanos.getAsLong();
     final CompletableFuture<SignedQuote> quote = new CompletableFuture<>();
-    boolean hasTurn;
+    volatile boolean hasTurn;
 
     /** Whether no command waits for it: it gives way to those for which one does. */
     boolean isRefresh;
@@ -100,12 +100,32 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     /** The shortest pause that a proxy has asked for in this round; 0 if one asked for none. */
     long pauseMillis;
 
+    /** Where among the proxies the latest try went. */
+    volatile int place;
+
     String lastFault = "no quote proxy has answered";
     String lastProblem = PriceProblems.PROXY_DOWN;
+
+    /** The failure that the sender of a command is told of; null before the first. */
+    volatile FailedCall cause;
+
+    int causePlace;
 
     Flight(QuoteAsk ask) {
       this.ask = ask;
       this.isRefresh = ask.forTrigger();
+    }
+
+    void failed(int failedPlace, FailedCall call) {
+      lastProblem = call.problem();
+      lastFault = "quote proxy " + proxies.get(failedPlace).endpoint() + ": " + call.forLog();
+      // What a proxy says of its source tells more than the silence of another.
+      if (cause == null
+          || causePlace == failedPlace
+          || !call.problem().equals(PriceProblems.PROXY_DOWN)) {
+        cause = call;
+        causePlace = failedPlace;
+      }
     }
 
     long waitedMillis() {
@@ -128,7 +148,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   QuoteDesk(List<ProxyLink> proxies, QuoteKeys keys, LongSupplier nanos) {
     this.proxies = proxies;
-    this.watch = new ProxyWatch(proxies);
+    this.watch = new ProxyWatch(proxies, nanos, (level, line) -> LOG.atLevel(level).log(line));
     this.nanos = nanos;
     this.clockAlarm = new ClockAlarm(nanos, LOG::warn);
     this.check = new QuoteCheck(keys);
@@ -165,9 +185,28 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
         });
   }
 
-  /** Brings {@link #health} up to date, in the background. */
+  @Override
+  public String whyLate(String symbol) {
+    Flight flight = flights.get(symbol);
+    FailedCall cause = flight == null ? null : flight.cause;
+    if (cause != null) {
+      return cause.forTrader();
+    }
+    String outage = watch.outage();
+    if (!outage.isEmpty()) {
+      return PriceProblems.text(outage);
+    }
+    if (flight != null && !flight.hasTurn) {
+      return "too many other prices are being fetched";
+    }
+    return flight != null && watch.isMute(flight.place)
+        ? "the quote proxy does not answer"
+        : QuoteSource.super.whyLate(symbol);
+  }
+
+  /** Brings {@link #health} up to date and logs what has changed, in the background. */
   public void pollProxy() {
-    onDeskThread(() -> watch.poll(preferredPlace));
+    onDeskThread(watch::poll);
   }
 
   /** The fields that describe the proxy and its source. */
@@ -232,6 +271,8 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   private void begin(Flight flight) {
     flights.put(flight.ask.key(), flight);
     if (proxies.isEmpty()) {
+      LOG.atLevel(outage.countUnanswered() ? Level.WARN : Level.DEBUG)
+          .log("no quote for {}: this node was started without --quote-proxy", flight.ask.symbol());
       giveUp(flight, "this node has no quote proxy", Reason.NOBODY_TO_ASK);
     } else if (flight.ask.isScheduled()) {
       // The schedule bounds its own requests, and waits for no place that traders can occupy.
@@ -285,10 +326,14 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     }
     long leftMillis = leftMillis(flight);
     if (leftMillis <= 0) {
-      giveUp(flight, flight.lastFault, Reason.NOT_IN_TIME);
+      giveUp(
+          flight,
+          flight.cause == null ? flight.lastFault : flight.cause.forTrader(),
+          Reason.NOT_IN_TIME);
       return;
     }
     int place = (flight.firstPlace + flight.tries) % proxies.size();
+    flight.place = place;
     ProxyLink proxy = proxies.get(place);
     if (flight.tries > 0) {
       proxy.connectAtOnce();
@@ -340,18 +385,15 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     Optional<String> fault = check.fault(quote, flight.ask, flight.waitedMillis());
     if (fault.isPresent()) {
       refused.increment();
-      if (!flight.wasRefused) {
+      if (!flight.wasRefused && !watch.hasFault(place)) {
         LOG.warn("refused a quote for {}: {}", flight.ask.symbol(), fault.get());
       }
       flight.wasRefused = true;
-      flight.lastProblem = PriceProblems.QUOTE_REFUSED;
-      tryNext(flight, "a quote was refused: " + fault.get(), 0);
+      tryNext(flight, place, FailedCall.refusedQuote(fault.get()), 0);
       return;
     }
     received.increment();
-    if (outage.hasUnanswered()) {
-      LOG.info("quotes arrive again");
-    }
+    watch.priced(place, quote.getCached());
     outage.answered();
     if (!quote.getCached()) {
       fetched.increment();
@@ -373,39 +415,32 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       clockAlarm.refusedToAsk(
           proxies.get(place).endpoint(), description, flight.ask, flight.waitedMillis());
     }
-    flight.lastProblem = said.getProblem().isEmpty() ? problemOf(status, said) : said.getProblem();
     tryNext(
         flight,
-        status.getCode() + (description == null ? "" : ": " + description),
+        place,
+        FailedCall.of(status, said, watch.isMute(place)),
         said.getRetryAfterMillis());
   }
 
-  /** For a call that got no answer, or one from an older proxy. */
-  private String problemOf(Status status, QuoteFailure said) {
-    return switch (status.getCode()) {
-      case FAILED_PRECONDITION -> PriceProblems.CLOCK_SKEW;
-      case DEADLINE_EXCEEDED ->
-          watch.isSilent() ? PriceProblems.PROXY_DOWN : PriceProblems.SOURCE_ERROR;
-      default ->
-          said.getRetryAfterMillis() > 0 ? PriceProblems.SOURCE_ERROR : PriceProblems.PROXY_DOWN;
-    };
-  }
-
-  private void countFailure(Flight flight) {
+  private void countFailure(Flight flight, int place, FailedCall call, long pauseMillis) {
     // One that may use only a part of the budget says nothing about the rest.
     boolean isRationed = flight.isRefresh || flight.ask.isNextPrice();
-    if (flight.lastProblem.equals(PriceProblems.SOURCE_ERROR)) {
+    if (isRationed && call.problem().equals(PriceProblems.BUDGET)) {
+      return;
+    }
+    watch.failed(place, flight.ask.symbol(), call, pauseMillis);
+    if (call.problem().equals(PriceProblems.SOURCE_ERROR)) {
       outage.symbolFailed(flight.ask.symbol(), nanos.getAsLong());
-    } else if (!isRationed || !flight.lastProblem.equals(PriceProblems.BUDGET)) {
+    } else {
       outage.failed(nanos.getAsLong());
     }
   }
 
-  private void tryNext(Flight flight, String fault, long pauseMillis) {
-    countFailure(flight);
+  private void tryNext(Flight flight, int place, FailedCall call, long pauseMillis) {
+    countFailure(flight, place, call, pauseMillis);
+    flight.failed(place, call);
     boolean beginsRound = flight.tries % proxies.size() == 0;
     flight.pauseMillis = beginsRound ? pauseMillis : Math.min(pauseMillis, flight.pauseMillis);
-    flight.lastFault = fault;
     flight.tries++;
     int rounds = flight.tries / proxies.size();
     if (flight.tries % proxies.size() != 0) {
@@ -415,7 +450,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     // A command that waited out the pause here could pass its client's deadline, and end unknown.
     boolean mayWait = flight.isRefresh && !flight.ask.isScheduled() && !flight.ask.isValuation();
     if (flight.pauseMillis > 0 && (!mayWait || flight.pauseMillis >= leftMillis(flight))) {
-      giveUp(flight, fault, Reason.PAUSED);
+      giveUp(flight, flight.cause.forTrader(), Reason.PAUSED);
       return;
     }
     long backoff =
@@ -432,9 +467,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   private void giveUp(Flight flight, String why, Reason reason) {
     if (reason == Reason.NOT_IN_TIME) {
-      boolean isNews = outage.countUnanswered();
+      boolean isNews = outage.countUnanswered() && watch.outage().isEmpty();
       LOG.atLevel(isNews ? Level.WARN : Level.DEBUG)
-          .log("no quote for {}: {}", flight.ask.symbol(), why);
+          .log("no quote for {}: {}", flight.ask.symbol(), flight.lastFault);
     }
     QuoteFailure said =
         QuoteFailure.newBuilder()

@@ -29,10 +29,6 @@ final class QuoteOutage {
     return unanswered <= WARNINGS_MAX;
   }
 
-  synchronized boolean hasUnanswered() {
-    return unanswered > 0;
-  }
-
   private void forgetFailures() {
     failuresInARow = 0;
     failedSymbols.clear();

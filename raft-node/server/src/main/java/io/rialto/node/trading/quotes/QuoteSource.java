@@ -14,6 +14,11 @@ public interface QuoteSource {
   /** A command now waits for a symbol that was requested for a trigger. */
   void hurry(String symbol);
 
+  /** Why the price for a command has not come yet, as a clause for the command's sender. */
+  default String whyLate(String symbol) {
+    return "the price source has not answered yet";
+  }
+
   /** The price source's limits, if it has any; empty until a proxy has been asked for them. */
   default Optional<HttpSourceStatus> budget() {
     return Optional.of(HttpSourceStatus.getDefaultInstance());

@@ -380,6 +380,28 @@ class QuoteDeskTest {
   }
 
   @Test
+  void aCommandThatCannotWaitIsToldOfTheSourceThoughTheLastProxyIsDown() throws Exception {
+    proxy.hold("XYZ");
+    assertThat(desk.fetch(ask("XYZ"))).isNotDone();
+    await().atMost(PATIENCE).until(() -> proxy.requestsFor("XYZ") == 1);
+    assertThat(desk.whyLate("XYZ")).isEqualTo("the price source has not answered yet");
+
+    proxy.fail(
+        Status.UNAVAILABLE.withDescription("quote source s:2, ABC: unknown host"),
+        QuoteFailure.newBuilder().setProblem(PriceProblems.SOURCE_DOWN).build());
+    otherProxy.stop();
+    try (QuoteDesk both =
+        desk(List.of(proxy.endpoint(), otherProxy.endpoint()), QuoteKeys.none())) {
+      CompletableFuture<SignedQuote> quote = both.fetch(ask("ABC"));
+      await().atMost(PATIENCE).until(() -> both.figures().failed() >= 2);
+      assertThat(both.whyLate("ABC")).isEqualTo("the price source does not answer");
+
+      passTheDeadline();
+      assertThatThrownBy(() -> get(quote)).cause().hasMessage("the price source does not answer");
+    }
+  }
+
+  @Test
   void aDeskWithoutAProxySaysSoAtOnce() {
     try (QuoteDesk alone = desk(List.of(), QuoteKeys.none())) {
       assertThatThrownBy(() -> get(alone.fetch(ask("ABC"))))

@@ -14,7 +14,6 @@ class QuoteOutageTest {
     }
 
     outage.answered();
-    assertThat(outage.hasUnanswered()).isFalse();
     assertThat(outage.countUnanswered()).isTrue();
   }
 

@@ -58,7 +58,8 @@ function valuations() {
 
 function priceOutage() {
   const now = state.frames.at(-1);
-  return now?.prices?.uncheckedText || (now?.hasPrices === false ? "No prices: quotes fail, and orders do not fill." : "");
+  const cause = now?.prices?.outageText ?? "";
+  return now?.prices?.uncheckedText || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
 }
 
 function outage() {

@@ -12,7 +12,7 @@
  * @typedef {{ timeMillis: number, text: string }} Happening
  * @typedef {{ source: string, model?: string, proxyAnswers: boolean, keyRejected: boolean, pausedMillis: number, perMinute: number | null,
  *   minuteLeft: number | null, perDay: number | null, dayLeft: number | null, uncheckedReason: string,
- *   uncheckedText: string, valuationsWaiting: boolean }} PriceHealth
+ *   uncheckedText: string, outageText?: string, valuationsWaiting: boolean }} PriceHealth
  * @typedef {{ timeMillis: number, nodes: Node[], storageFormat: number, symbols: string, hasPrices: boolean,
  *   pricesReceived: number, hasRealPrices: boolean, prices?: PriceHealth, backup?: { timeMillis: number, alarm: string },
  *   verdict: { level: string, text: string, help: string },
