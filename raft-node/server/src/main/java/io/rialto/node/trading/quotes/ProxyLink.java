@@ -58,7 +58,7 @@ final class ProxyLink {
       return "no reply within " + Limits.QUOTE_CALL_MILLIS_MAX + " ms";
     }
     if (status.getCause() == null) {
-      return status.asException().getMessage();
+      return status.getDescription() == null ? status.getCode().name() : status.getDescription();
     }
     String reasons = Reasons.of(status.getCause());
     return CertificateFailure.of(status.getCause())
