@@ -35,6 +35,12 @@ record NodeCredentials(
     }
   }
 
+  /** Without the key, which some providers print in full. */
+  @Override
+  public String toString() {
+    return "the credentials in " + folder.path();
+  }
+
   X509Certificate[] chainArray() {
     return chain.toArray(X509Certificate[]::new);
   }

@@ -68,7 +68,13 @@ public final class CertificateMaker {
   }
 
   /** An authority, and the key with which it signs. */
-  private record Authority(X509Certificate certificate, PrivateKey key) {}
+  private record Authority(X509Certificate certificate, PrivateKey key) {
+    /** Without the key, which some providers print in full. */
+    @Override
+    public String toString() {
+      return certificate.getSubjectX500Principal().getName();
+    }
+  }
 
   /**
    * Makes a certificate for nodes and quote proxies, good for a year, and the two authorities

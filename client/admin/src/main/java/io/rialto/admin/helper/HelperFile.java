@@ -37,6 +37,12 @@ record HelperFile(int port, String secret, long helper, long console, String add
     }
   }
 
+  /** Without the secret. */
+  @Override
+  public String toString() {
+    return "helper " + helper + " on port " + port + ", console " + console + " at " + address;
+  }
+
   void save(Path directory) throws IOException {
     DurableFiles.writePrivate(directory.resolve(NAME), JSON.writeValueAsString(this) + "\n");
   }

@@ -62,6 +62,12 @@ public record Token(long life, long logIndex, ByteString secret, String user) {
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
+  /** Without the secret. */
+  @Override
+  public String toString() {
+    return "a token of " + user + " from log index " + logIndex;
+  }
+
   /** How the state knows the secret. */
   public String secretHash() {
     return sha256(secret.toByteArray());

@@ -54,4 +54,10 @@ public record IngressOptions(
         Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()),
         heapBytes);
   }
+
+  /** Without the recovery password. */
+  @Override
+  public String toString() {
+    return nodeId + " on " + listen;
+  }
 }

@@ -21,6 +21,7 @@ import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
@@ -307,7 +308,7 @@ public final class AccessCalls {
   private CompletableFuture<Answer> checkInvitation(Question question) {
     AcceptInvitationRequest check =
         AcceptInvitationRequest.newBuilder()
-            .setSecret(question.text("secret"))
+            .setSecret(SecretText.stripped(question.text("secret")))
             .setCheckOnly(true)
             .build();
     return throttled(

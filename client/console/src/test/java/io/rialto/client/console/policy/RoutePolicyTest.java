@@ -106,6 +106,19 @@ class RoutePolicyTest {
   }
 
   @Test
+  void aCookieThatNoGrpcHeaderCanHoldIsAnOrdinaryFailedLogin() throws Exception {
+    String name = trader.substring(0, trader.indexOf('=') + 1);
+    String tooLong = name + "s3cret".repeat(700);
+
+    for (String path : List.of("/call/who", "/call/invitations")) {
+      HttpResponse<String> wrong = post(path, name + "wrong", "{}");
+      HttpResponse<String> answer = post(path, tooLong, "{}");
+      assertThat(answer.statusCode()).as(path).isEqualTo(wrong.statusCode());
+      assertThat(answer.body()).isEqualTo(wrong.body()).doesNotContain("s3cret", "trader");
+    }
+  }
+
+  @Test
   void everyRouteHasARowAndEveryRowARoute() {
     assertThat(server.paths()).allMatch(path -> Route.of(path).isPresent(), "has a row");
     assertThat(Arrays.stream(Route.values()).flatMap(route -> route.patterns().stream()))

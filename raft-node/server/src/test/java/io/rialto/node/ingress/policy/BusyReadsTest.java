@@ -4,10 +4,12 @@ import static io.rialto.node.ingress.TestNode.PATIENCE;
 import static io.rialto.node.ingress.TestNode.add;
 import static io.rialto.node.ingress.TestNode.buy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Attributes;
 import io.grpc.Channel;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -25,6 +27,9 @@ import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,6 +76,38 @@ class BusyReadsTest {
     queue(second, root, BACKLOG);
 
     assertThatItPassesTheBacklog(queue(second, viewer, 1));
+  }
+
+  @Test
+  void summariesWhoseCallerHasLeftAreNotBuilt() throws Exception {
+    node.execute(add("alice", 100));
+    holdReadThreads(node.channel, "");
+    Runnable onRead = node.machine.beforeView;
+    Queue<Context> calls = new ConcurrentLinkedQueue<>();
+    // Authentication views the state in the call's context, which shows the cancellation.
+    node.machine.beforeView =
+        () -> {
+          onRead.run();
+          if (Context.current().getDeadline() != null) {
+            calls.add(Context.current());
+          }
+        };
+    try (Context.CancellableContext leaving = Context.current().withCancellation()) {
+      leaving.run(() -> queue(second, "", BACKLOG));
+    }
+    assertThat(calls).hasSizeGreaterThanOrEqualTo(BACKLOG);
+    await().atMost(PATIENCE).until(() -> calls.stream().allMatch(Context::isCancelled));
+    List<Iterator<BatchedResult>> lastOfEachLine =
+        List.of(queue(node.channel, "", 1), queue(second, "", 1));
+
+    mayRun.release(3 * BACKLOG);
+    for (Iterator<BatchedResult> last : lastOfEachLine) {
+      assertThat(SummaryReply.parseFrom(last.next().getReply()).getCode()).isEqualTo(ResultCode.OK);
+    }
+
+    assertThat(begun.availablePermits())
+        .as("the rest of the first backlog, and the last two")
+        .isEqualTo(BACKLOG - Limits.READ_THREADS + 2);
   }
 
   @Test
