@@ -58,6 +58,8 @@ public final class LeaderStability {
   }
 
   /**
+   * The time at this moment; 0 if a call that waits here may be stranded.
+   *
    * @param now what Ratis says at this moment; the announcement of a change may still be on its way
    */
   public long millis(Leadership now) {
