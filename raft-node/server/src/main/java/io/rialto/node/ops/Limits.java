@@ -359,6 +359,27 @@ public final class Limits {
   /** Symbols that wait at the desk for their turn: for commands, and as many for triggers. */
   public static final int QUOTES_WAITING_MAX = 4_096;
 
+  /** Lookups in flight for one user's commands, also for those that were sent back meanwhile. */
+  public static final int USER_LOOKUPS_MAX = 32;
+
+  /** How far into a user's queue the leader looks for prices to fetch ahead. */
+  public static final int LOOK_AHEAD_COMMANDS_MAX = 256;
+
+  /** It begins such a lookup only while fewer of any kind but the schedule's are in flight. */
+  public static final int LOOK_AHEAD_LOOKUPS_MAX = QUOTES_OUTSTANDING_MAX / 2;
+
+  /** And fewer than this for the user. */
+  public static final int LOOK_AHEAD_USER_LOOKUPS_MAX = 16;
+
+  /** Quotes that are fetched ahead, or wait for their command's turn. */
+  public static final int LOOK_AHEAD_QUOTES_MAX = 1_024;
+
+  /** One user's share of those. */
+  public static final int LOOK_AHEAD_USER_QUOTES_MAX = 128;
+
+  /** At this age such a quote goes into the log without its command. */
+  public static final int LOOK_AHEAD_HOLD_MILLIS_MAX = 30_000;
+
   /** How long a symbol may wait at the desk for its turn. */
   public static final int QUOTE_TURN_MILLIS_MAX = 20_000;
 

@@ -129,12 +129,12 @@ final class EntryAssembly implements InputContext {
         lanes.wakeFirst(List.of(lane));
         break;
       }
-      place(lane, entry, logTime);
+      place(lane, entry, entryNumber, logTime);
     }
   }
 
   /** Puts a lane's head into the entry, or lets the lane wait for what the head lacks. */
-  private void place(Lane lane, EntryBuilder entry, long logTime) {
+  private void place(Lane lane, EntryBuilder entry, long entryNumber, long logTime) {
     Waiting head = lane.waiting.element();
     String missing = missingFor(head, logTime);
     if (head.isUntimely(logTime)) {
@@ -142,18 +142,65 @@ final class EntryAssembly implements InputContext {
       endInputWait(lane);
       surroundings.sendBack(lanes.takeToSendBack(lane), refusal, refusal);
     } else if (missing != null && lane.noInput != null) {
-      endInputWait(lane);
       lane.noInput.accept(entry);
-      entry.add(lane, lanes.takeForEntry(lane));
+      moveHead(lane, entry, entryNumber);
     } else if (missing != null && input.isOnItsWay(missing)) {
       awaitInput(lane, missing, logTime);
     } else if (missing != null && lane.inFlight > 0) {
       lanes.awaitApplied(lane, surroundings.nanos());
-    } else if (missing != null && isWorthFetching(head, logTime)) {
-      fetchWithinTier(lane, missing, logTime);
+    } else if (missing == null
+        || !isWorthFetching(head, logTime)
+        || input.supplyAhead(missing, head, entry, entryNumber, logTime)) {
+      moveHead(lane, entry, entryNumber);
     } else {
-      endInputWait(lane);
-      entry.add(lane, lanes.takeForEntry(lane));
+      fetchWithinTier(lane, missing, logTime);
+    }
+  }
+
+  private void moveHead(Lane lane, EntryBuilder entry, long entryNumber) {
+    endInputWait(lane);
+    Waiting head = lanes.takeForEntry(lane);
+    entry.add(lane, head);
+    if (head.command() != null) {
+      input.placed(head.command(), entryNumber);
+    }
+  }
+
+  /** Begins the fetches for commands behind a head that awaits input. Users take turns. */
+  void lookAhead() {
+    while (lanes.hasAnyToLookAhead() && input.mayLookAhead()) {
+      Lane lane = lanes.nextToLookAhead(input::mayLookAhead);
+      if (lane == null) {
+        return;
+      }
+      lookAheadOnce(lane, logTimeAt(stampMillis()));
+    }
+  }
+
+  /** For the lane's next command that lacks input. */
+  private void lookAheadOnce(Lane lane, long logTime) {
+    List<Waiting> first = lane.waiting.stream().limit(Limits.LOOK_AHEAD_COMMANDS_MAX).toList();
+    for (int at = Math.max(1, lane.lookedAhead); at < first.size(); at++) {
+      Waiting next = first.get(at);
+      String missing = next.isUntimely(logTime) ? null : missingFor(next, logTime);
+      if (missing != null) {
+        if (lookAheadFor(missing, next, first.subList(0, at), logTime)) {
+          lane.lookedAhead = at + 1;
+          lanes.offerToLookAhead(lane);
+        }
+        return;
+      }
+      lane.lookedAhead = at + 1;
+    }
+  }
+
+  /** As {@link ExternalInput#lookAhead}. What repeats a command gets that one's reply. */
+  private boolean lookAheadFor(String key, Waiting operation, List<Waiting> before, long logTime) {
+    Attempt attempt = operation.attempt();
+    try (StateView view = machine.briefView()) {
+      return (attempt != null && before.stream().anyMatch(each -> attempt.equals(each.attempt())))
+          || isAnswered(view, operation)
+          || input.lookAhead(key, operation, before, view, logTime);
     }
   }
 

@@ -131,6 +131,12 @@ public final class EntryBuilder {
     return entry;
   }
 
+  /** Whether a quote of this size fits, and an operation after it. */
+  public boolean hasRoomForQuote(int size) {
+    return entry.getQuotesCount() < Limits.ENTRY_QUOTES_MAX
+        && bytes + size + OPERATION_BYTES_MAX <= Limits.ENTRY_BYTES_MAX;
+  }
+
   /** If an attempt of the command gets into this entry, the listener learns its place, from 1. */
   public void onPlace(Waiting operation, IntConsumer listener) {
     placeListeners.add(new PlaceListener(operation, listener));

@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.trading.Command;
+import java.util.List;
 
 /**
  * Data from outside that must be in the log before a command that needs it, such as a quote. Each
@@ -42,6 +43,41 @@ public interface ExternalInput {
 
   /** The operation now waits for the key, until the {@link InputContext} is told the outcome. */
   default void fetch(String key, Waiting operation, long logTime) {}
+
+  /** Whether there is room for another fetch ahead of its command's turn. */
+  default boolean mayLookAhead() {
+    return false;
+  }
+
+  /** Whether this user's share of that room is not used up. */
+  default boolean mayLookAhead(String user) {
+    return false;
+  }
+
+  /**
+   * Fetches the key for a command that is not yet at the head of its lane, if it would get a fetch
+   * there. Whatever comes of that, no command is refused for it.
+   *
+   * @param before the commands before it in its lane; {@code state} shows all earlier ones
+   * @return false if its caller's quota has no room now; then it is offered again later
+   */
+  default boolean lookAhead(
+      String key, Waiting operation, List<Waiting> before, StateReader state, long logTime) {
+    return true;
+  }
+
+  /**
+   * Puts what was fetched ahead into the entry, now that a command which lacks it has its turn.
+   *
+   * @return whether the command may go into that entry too
+   */
+  default boolean supplyAhead(
+      String key, Waiting operation, EntryBuilder entry, long entryNumber, long logTime) {
+    return false;
+  }
+
+  /** The command has been put into the entry of this number. */
+  default void placed(Command command, long entryNumber) {}
 
   /** Why a command is sent back whose deadline has come while it waited for the key. */
   default Refusal notInTime(String key) {

@@ -39,6 +39,9 @@ final class Lane {
   /** No command here has an earlier one; null if none has any. */
   InputDeadline earliestDeadline;
 
+  /** So many commands, from the head on, need not be looked at again for input to fetch ahead. */
+  int lookedAhead;
+
   Lane(String user) {
     this.user = user;
   }

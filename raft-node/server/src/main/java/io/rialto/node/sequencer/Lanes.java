@@ -22,6 +22,11 @@ final class Lanes {
   private final Map<String, Set<Lane>> awaitingInput = new LinkedHashMap<>();
   private int waiting;
 
+  /**
+   * Lanes that may have commands for which nobody has looked ahead, in the order of their turns.
+   */
+  private final Set<Lane> toLookAhead = new LinkedHashSet<>();
+
   /** No command in a lane that awaits input has an earlier one; null if none has any. */
   private InputDeadline earliestDeadline;
 
@@ -40,6 +45,7 @@ final class Lanes {
       ready.addLast(lane);
     } else if (lane.state == Lane.State.AWAITING_INPUT) {
       watchDeadlines(lane);
+      offerToLookAhead(lane);
     }
   }
 
@@ -54,6 +60,7 @@ final class Lanes {
       Waiting operation = operations.get(at);
       Lane lane = lanes.get(operation.laneName());
       lane.waiting.addFirst(operation);
+      lane.lookedAhead = 0;
       lane.earliestDeadline = InputDeadline.earlier(lane.earliestDeadline, operation.deadline());
     }
     waiting += operations.size();
@@ -79,6 +86,7 @@ final class Lanes {
     Waiting head = lane.waiting.remove();
     waiting--;
     lane.inFlight++;
+    lane.lookedAhead = Math.max(0, lane.lookedAhead - 1);
     lane.headLeft();
     putBack(lane);
     return head;
@@ -99,6 +107,7 @@ final class Lanes {
       }
     }
     waiting -= taken.size();
+    lane.lookedAhead = Math.max(0, lane.lookedAhead - taken.size());
     lane.headLeft();
     putBack(lane);
     return taken;
@@ -124,6 +133,7 @@ final class Lanes {
       }
     }
     waiting -= taken.size();
+    lane.lookedAhead = Math.max(0, lane.lookedAhead - taken.size());
     if (lane.waiting.peek() != head) {
       stopAwaitingInput(lane);
       lane.headLeft();
@@ -183,6 +193,35 @@ final class Lanes {
     lane.awaitedKey = key;
     awaitingInput.computeIfAbsent(key, ignored -> new LinkedHashSet<>()).add(lane);
     watchDeadlines(lane);
+    offerToLookAhead(lane);
+  }
+
+  /** Puts the lane behind all others that are offered, unless it is among them. */
+  void offerToLookAhead(Lane lane) {
+    if (lane.waiting.size() > Math.max(1, lane.lookedAhead)) {
+      toLookAhead.add(lane);
+    }
+  }
+
+  /**
+   * Takes the first offered lane whose user may look ahead; null if there is none. Its head awaits
+   * input, and all before that has been applied.
+   */
+  Lane nextToLookAhead(Predicate<String> mayLookAhead) {
+    for (Iterator<Lane> offered = toLookAhead.iterator(); offered.hasNext(); ) {
+      Lane lane = offered.next();
+      if (lane.state != Lane.State.AWAITING_INPUT || lane.inFlight > 0) {
+        offered.remove();
+      } else if (mayLookAhead.test(lane.user)) {
+        offered.remove();
+        return lane;
+      }
+    }
+    return null;
+  }
+
+  boolean hasAnyToLookAhead() {
+    return !toLookAhead.isEmpty();
   }
 
   private static void lackInput(Lane lane, long nowNanos) {
@@ -221,6 +260,8 @@ final class Lanes {
       ready.addLast(lane);
     } else if (lane.state == Lane.State.IDLE) {
       lanes.remove(lane.user);
+    } else if (lane.state == Lane.State.AWAITING_INPUT) {
+      offerToLookAhead(lane);
     }
   }
 
@@ -229,10 +270,12 @@ final class Lanes {
     List<Waiting> taken = new ArrayList<>();
     ready.clear();
     awaitingInput.clear();
+    toLookAhead.clear();
     for (Iterator<Lane> all = lanes.values().iterator(); all.hasNext(); ) {
       Lane lane = all.next();
       taken.addAll(lane.waiting);
       lane.waiting.clear();
+      lane.lookedAhead = 0;
       lane.state = Lane.State.IDLE;
       lane.headLeft();
       if (lane.inFlight == 0) {
@@ -244,6 +287,9 @@ final class Lanes {
   }
 
   private void putBack(Lane lane) {
+    if (lane.waiting.isEmpty() && !toLookAhead.isEmpty()) {
+      toLookAhead.remove(lane);
+    }
     if (!lane.waiting.isEmpty()) {
       lane.state = Lane.State.READY;
       ready.addLast(lane);

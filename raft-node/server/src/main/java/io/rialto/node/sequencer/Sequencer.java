@@ -293,6 +293,7 @@ public final class Sequencer implements AutoCloseable {
     if (assembly.sendBackOverdue()) {
       submitEntries();
     }
+    assembly.lookAhead();
     if (!stopped()) {
       long untilDeadlineMillis = TimeUnit.NANOSECONDS.toMillis(assembly.nanosUntilDeadline());
       return Math.min(waitMillis(), Math.max(0, untilDeadlineMillis) + 1);

@@ -4,6 +4,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
+import java.util.Objects;
 
 /**
  * An operation on its way into the log, already checked. What the sequencer decides by is looked up
@@ -118,10 +119,16 @@ public record Waiting(
         deadline);
   }
 
-  /** Whether both are the same command: this very operation, or another attempt of it. */
+  /**
+   * Whether both are the same command: this very operation, or another attempt of it. A typed call
+   * needs no request id for that, since it can have an id in its body.
+   */
   public boolean isAttemptOf(Waiting other) {
     return this == other
-        || (attempt != null && attempt.equals(other.attempt) && command.equals(other.command));
+        || (Objects.equals(attempt, other.attempt)
+            && command != null
+            && (attempt != null || command.hasCall())
+            && command.equals(other.command));
   }
 
   /** The user who sent it; empty without a login. */

@@ -2,6 +2,7 @@ package io.rialto.node.trading;
 
 import io.rialto.node.sequencer.EntryBuilder;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedQuote;
 import io.rialto.proto.quotes.SignedQuote;
@@ -11,8 +12,20 @@ import io.rialto.proto.quotes.SignedQuote;
  *
  * @param asker the unnumbered command for which the legacy source was asked, whose number the audit
  *     log then gives to the quote; null if there is none
+ * @param isScheduled whether the schedule has fetched it
  */
-record FreshQuote(SignedQuote quote, Waiting asker) {
+record FreshQuote(SignedQuote quote, Waiting asker, boolean isScheduled) {
+
+  /** The answer to a lookup, for which the command may be null. */
+  static FreshQuote lookedUp(SignedQuote quote, QuoteAsk ask, Waiting command) {
+    boolean isForCommand =
+        command != null
+            && command.command().getNumber() == 0
+            && !quote.getCached()
+            && quote.getUser().equals(ask.user());
+    return new FreshQuote(quote, isForCommand ? command : null, false);
+  }
+
   void addTo(EntryBuilder entry) {
     LoggedQuote logged = logged(quote);
     LogEntry.Builder input = entry.input(logged.getSerializedSize());

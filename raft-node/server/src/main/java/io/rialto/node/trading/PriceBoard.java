@@ -106,12 +106,12 @@ final class PriceBoard {
   /**
    * Takes the oldest new quote of each symbol that fits off the board, as many as an entry holds.
    */
-  List<FreshQuote> pollFresh(Predicate<String> fits) {
+  List<FreshQuote> pollFresh(Predicate<FreshQuote> fits) {
     List<FreshQuote> taken = new ArrayList<>();
     Iterator<Queue<FreshQuote>> symbols = fresh.values().iterator();
     while (symbols.hasNext() && taken.size() < Limits.ENTRY_QUOTES_MAX) {
       Queue<FreshQuote> quotes = symbols.next();
-      if (fits.test(quotes.element().quote().getSymbol())) {
+      if (fits.test(quotes.element())) {
         taken.add(quotes.remove());
       }
       if (quotes.isEmpty()) {

@@ -11,6 +11,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,7 +44,36 @@ final class PriceNeed {
 
   /** What is due by the log time counts as ended. */
   static boolean mayBeDone(StateReader reader, Command command, long logTimeMillis) {
-    long availableCents = AccountReader.availableCents(reader, command.getUser(), logTimeMillis);
+    return mayBeDone(
+        command, AccountReader.availableCents(reader, command.getUser(), logTimeMillis));
+  }
+
+  /**
+   * Whether a command will be worth a quote after those before it. Their effect on its funds is
+   * estimated: each ADD succeeds, and each BUY and SET_BUY_AMOUNT that is covered costs its amount.
+   */
+  static boolean mayBeDoneAfter(
+      List<Waiting> before, StateReader reader, Command command, long logTimeMillis) {
+    long cents = AccountReader.availableCents(reader, command.getUser(), logTimeMillis);
+    for (Waiting earlier : before) {
+      if (earlier.command() != null && !earlier.isLookup()) {
+        cents = centsAfter(earlier.command(), cents);
+      }
+    }
+    return mayBeDone(command, cents);
+  }
+
+  private static long centsAfter(Command command, long cents) {
+    long amount = command.getAmountCents();
+    return switch (command.getKind()) {
+      case ADD -> Math.max(0, cents) + amount;
+      case BUY, SET_BUY_AMOUNT -> cents >= amount ? cents - amount : cents;
+      default -> cents;
+    };
+  }
+
+  /** An account that does not exist has less than nothing. */
+  private static boolean mayBeDone(Command command, long availableCents) {
     return command.getKind() == CommandKind.BUY
         ? availableCents >= command.getAmountCents()
         : availableCents >= 0;

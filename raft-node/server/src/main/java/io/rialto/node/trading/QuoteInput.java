@@ -26,7 +26,6 @@ import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
-import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
@@ -34,6 +33,7 @@ import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.ResultCode;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,8 @@ import java.util.function.Predicate;
 /**
  * Gets quotes into the log: for commands, armed symbols, closings and holdings. The key is the
  * spelling that is fetched, so one that the source refuses holds up no other. Under next-price, a
- * stock on the schedule gets quotes only from {@link ScheduledFetches}.
+ * stock on the schedule gets quotes only from {@link ScheduledFetches}. Commands behind a lane's
+ * head get theirs through {@link QuotesAhead}.
  */
 public final class QuoteInput implements ExternalInput {
 
@@ -67,6 +68,15 @@ public final class QuoteInput implements ExternalInput {
 
   /** Symbols that are asked for, and whether for triggers alone. */
   private final Map<String, Boolean> asked = new HashMap<>();
+
+  /** For whose command each of those is asked, if for any. */
+  private final Map<String, String> askedByUser = new HashMap<>();
+
+  private final QuotesAhead ahead = new QuotesAhead();
+  private final AheadBudget aheadBudget;
+
+  /** Under next-price, the last entry in flight that has an order for each stock. */
+  private final Map<String, Long> ordersInFlight = new HashMap<>();
 
   /** Symbols without a price, and until when ({@link InputContext#nanos}) their refresh pauses. */
   private final Map<String, Long> pausedRefreshes = new HashMap<>();
@@ -95,6 +105,7 @@ public final class QuoteInput implements ExternalInput {
     this.stocks = new Stocks(machine);
     this.prices = new PriceBoard(stocks::keyOf);
     this.priceNeed = new PriceNeed(machine);
+    this.aheadBudget = new AheadBudget(source);
   }
 
   OrderChecks checks() {
@@ -115,9 +126,8 @@ public final class QuoteInput implements ExternalInput {
     if (command.hasCall()) {
       DeclaredCall<?> call = TypedCalls.declaration(machine, command.getCall());
       ByteString body = command.getCall().getBody();
-      boolean isOrder =
-          command.getCall().getType().equals(PlaceOrderRequest.getDescriptor().getFullName());
-      boolean needsQuote = call.needsQuote(body) || (isOrder && isNextPrice());
+      boolean needsQuote =
+          call.needsQuote(body) || (WaitingOrders.isOrder(command) && isNextPrice());
       return needsQuote && lacksQuote(call.symbolOf(body), logTime)
           ? stocks.spellingToFetch(call.symbolOf(body))
           : null;
@@ -149,13 +159,17 @@ public final class QuoteInput implements ExternalInput {
         : Limits.QUOTE_AGE_MILLIS_MAX;
   }
 
-  /** The state machine knows of orders that came since the last refresh. */
+  /** Whether only the schedule may fetch it. */
   private boolean isScheduled(String symbol) {
-    return isNextPrice()
-        && (checks.isArmed(stocks.keyOf(symbol))
-            || isClosing(symbol)
-            || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol)))
-        && !stocks.mayBeRespelled(symbol);
+    return isNextPrice() && isOnSchedule(symbol) && !stocks.mayBeRespelled(symbol);
+  }
+
+  /** The state machine knows of orders that came since the last refresh. */
+  private boolean isOnSchedule(String symbol) {
+    return isClosing(symbol)
+        || (isNextPrice()
+            && (checks.isArmed(stocks.keyOf(symbol))
+                || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol))));
   }
 
   private boolean isClosing(String symbol) {
@@ -175,23 +189,143 @@ public final class QuoteInput implements ExternalInput {
         : PriceNeed.mayBeDone(state, command, logTime);
   }
 
-  /** A price that is being fetched anyway is free. */
+  /**
+   * A price that is being fetched anyway is free. A lookup outlives a command that is sent back, so
+   * without a bound one user's short deadlines could fill the desk.
+   */
   @Override
   public Refusal charge(String symbol, Waiting operation) {
-    return asked.containsKey(symbol) ? null : priceNeed.charge(operation, context.nanos());
+    if (isFetching(symbol)) {
+      return null;
+    }
+    if (lookupsOf(operation.laneName()) >= Limits.USER_LOOKUPS_MAX) {
+      return noPrice(
+          symbol, Limits.USER_LOOKUPS_MAX + " earlier lookups of the user have not ended", 0);
+    }
+    return ahead.takeUnused(symbol, operation)
+        ? null
+        : priceNeed.charge(operation, context.nanos());
+  }
+
+  private int lookupsOf(String user) {
+    return Collections.frequency(askedByUser.values(), user);
   }
 
   @Override
   public void fetch(String symbol, Waiting operation, long logTime) {
     Command command = operation.command();
-    ask(
-        lookup(symbol, command.getUser(), command.getNumber(), logTime, false),
-        command.getNumber() == 0 ? operation : null);
+    ask(lookup(symbol, command.getUser(), command.getNumber(), logTime, false), operation);
+  }
+
+  @Override
+  public boolean mayLookAhead() {
+    return asked.size() < Limits.LOOK_AHEAD_LOOKUPS_MAX && ahead.hasRoom() && aheadBudget.hasRoom();
+  }
+
+  @Override
+  public boolean mayLookAhead(String user) {
+    return lookupsOf(user) < Limits.LOOK_AHEAD_USER_LOOKUPS_MAX && ahead.hasRoom(user);
+  }
+
+  /** It gives way to other users' commands, as a refresh does, until its own has its turn. */
+  @Override
+  public boolean lookAhead(
+      String symbol, Waiting operation, List<Waiting> before, StateReader state, long logTime) {
+    Command command = operation.command();
+    if (isFetching(symbol)
+        || isOnSchedule(symbol)
+        || !willBeWorthFetching(command, before, state, logTime)) {
+      return true;
+    }
+    if (priceNeed.charge(operation, context.nanos()) != null) {
+      return false;
+    }
+    aheadBudget.spend();
+    ahead.begin(symbol, operation, logTime);
+    ask(lookup(symbol, command.getUser(), command.getNumber(), logTime, true), operation);
+    return true;
+  }
+
+  private boolean willBeWorthFetching(
+      Command command, List<Waiting> before, StateReader state, long logTime) {
+    return command.hasCall()
+        ? isWorthFetching(command, state, logTime)
+            && !WaitingOrders.repeatsClientId(command, before)
+        : PriceNeed.mayBeDoneAfter(before, state, command, logTime);
+  }
+
+  @Override
+  public boolean supplyAhead(
+      String symbol, Waiting operation, EntryBuilder entry, long entryNumber, long logTime) {
+    if (!ahead.isHeld(symbol)) {
+      return isNextPrice() && hasWaitedInVain(symbol, operation);
+    }
+    QuotesAhead.Lookup held = ahead.end(symbol, null);
+    FreshQuote quote = held.quote();
+    // Its own command was sent before the fetch, so no price interval is too short for that one.
+    boolean isRecent =
+        held.command().isAttemptOf(operation)
+            || logTime - quote.quote().getTimeMillis() <= reuseMillis();
+    if (!isRecent || isOnSchedule(symbol)) {
+      return false;
+    }
+    if (!entry.hasRoomForQuote(quote.quote().getSerializedSize())
+        || !mayEnterNow(quote)
+        || mayHaveOrdersToFire(symbol)) {
+      prices.addFresh(quote);
+      return false;
+    }
+    if (!prices.admit(quote, entryNumber, logTime)) {
+      return false;
+    }
+    ahead.takeUnused(symbol, operation);
+    quote.addTo(entry);
+    return true;
+  }
+
+  /** Whether its lookup has run out of time, after which it may do with an old price. */
+  private boolean hasWaitedInVain(String symbol, Waiting operation) {
+    return ahead
+            .unused(symbol, operation)
+            .map(QuotesAhead.Lookup::failure)
+            .filter(failure -> failure.reason() == Reason.NOT_IN_TIME)
+            .filter(failure -> mayUseOldPrice(symbol, failure))
+            .isPresent()
+        && ahead.takeUnused(symbol, operation);
+  }
+
+  /** A held quote goes into the log without its command. */
+  private void release(String symbol) {
+    FreshQuote quote = ahead.end(symbol, null).quote();
+    if (!isOnSchedule(symbol) && !prices.isFresh(symbol)) {
+      prices.addFresh(quote);
+    }
+  }
+
+  @Override
+  public void placed(Command command, long entryNumber) {
+    if (WaitingOrders.isOrder(command) && isNextPrice()) {
+      String symbol =
+          TypedCalls.declaration(machine, command.getCall()).symbolOf(command.getCall().getBody());
+      ordersInFlight.put(stocks.keyOf(symbol), entryNumber);
+    }
+  }
+
+  /**
+   * A lookup's quote waits for an order that may put its stock on the schedule. Once it is there,
+   * further orders must not hold up the scheduled quotes behind this one, which is discarded.
+   */
+  private boolean mayEnterNow(FreshQuote fresh) {
+    String symbol = fresh.quote().getSymbol();
+    return fresh.isScheduled()
+        || ordersInFlight.isEmpty()
+        || !ordersInFlight.containsKey(stocks.keyOf(symbol))
+        || isOnSchedule(symbol);
   }
 
   @Override
   public Refusal notInTime(String symbol) {
-    return noPrice(symbol, "the lookup has not ended in time, and goes on", 0);
+    return noPrice(symbol, source.whyLate(symbol), 0);
   }
 
   private QuoteAsk lookup(
@@ -211,8 +345,11 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void supply(EntryBuilder entry, long entryNumber, long logTime) {
     finalAnswers.supply(entry);
-    for (FreshQuote fresh : prices.pollFresh(fitsOneEntry())) {
-      if (prices.admit(fresh, entryNumber, logTime)) {
+    Predicate<String> fits = fitsOneEntry();
+    for (FreshQuote fresh :
+        prices.pollFresh(each -> mayEnterNow(each) && fits.test(each.quote().getSymbol()))) {
+      boolean isOffSchedule = !fresh.isScheduled() && isScheduled(fresh.quote().getSymbol());
+      if (!isOffSchedule && prices.admit(fresh, entryNumber, logTime)) {
         fresh.addTo(entry);
       }
       if (isNextPrice()) {
@@ -231,17 +368,23 @@ public final class QuoteInput implements ExternalInput {
   private Predicate<String> fitsOneEntry() {
     AtomicLong orders = new AtomicLong();
     return symbol -> {
-      TradingStatus status = TradingStatus.of(machine.standing());
-      boolean isQuoteAhead = prices.isSubmitted(symbol);
-      if (status.armed() <= Limits.ENTRY_ORDERS_DUE_MAX || !(status.isFiring() || isQuoteAhead)) {
+      if (!mayHaveOrdersToFire(symbol)) {
         return true;
       }
+      boolean isQuoteAhead = prices.isSubmitted(symbol);
       long left =
           machine.withMachine(chassis -> PriceReader.leftToFire(chassis, symbol, isQuoteAhead));
       boolean fits = orders.get() + left <= Limits.ENTRY_ORDERS_DUE_MAX;
       orders.addAndGet(fits ? left : 0);
       return fits;
     };
+  }
+
+  /** Whether they may be more than fit into an entry. */
+  private boolean mayHaveOrdersToFire(String symbol) {
+    TradingStatus status = TradingStatus.of(machine.standing());
+    return status.armed() > Limits.ENTRY_ORDERS_DUE_MAX
+        && (status.isFiring() || prices.isSubmitted(symbol));
   }
 
   @Override
@@ -252,6 +395,7 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void settled(long entryNumber) {
     prices.settled(entryNumber);
+    ordersInFlight.values().removeIf(number -> number <= entryNumber);
   }
 
   @Override
@@ -262,6 +406,8 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void forgetUnapplied() {
     asked.clear();
+    askedByUser.clear();
+    ahead.clear();
     valued.clear();
     finalAnswers.clear();
     pausedRefreshes.clear();
@@ -320,6 +466,7 @@ public final class QuoteInput implements ExternalInput {
       refreshTriggers(armed, logTime);
     }
     refreshHoldings(logTime);
+    ahead.expire(logTime).forEach(this::release);
   }
 
   private OptionalInt closingLoad(Rules rules, List<ClosingFetch> closing, long logTime) {
@@ -360,7 +507,7 @@ public final class QuoteInput implements ExternalInput {
   }
 
   private boolean isFetching(String symbol) {
-    return asked.containsKey(symbol) || prices.isFresh(symbol);
+    return asked.containsKey(symbol) || prices.isFresh(symbol) || ahead.isHeld(symbol);
   }
 
   /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
@@ -381,6 +528,9 @@ public final class QuoteInput implements ExternalInput {
   }
 
   private void ask(QuoteAsk ask, Waiting asker) {
+    if (ahead.isHeld(ask.symbol())) {
+      release(ask.symbol());
+    }
     if (prices.isFresh(ask.symbol())) {
       return;
     }
@@ -393,15 +543,18 @@ public final class QuoteInput implements ExternalInput {
       return;
     }
     asked.put(ask.symbol(), ask.forTrigger());
+    if (asker != null) {
+      askedByUser.put(ask.symbol(), asker.laneName());
+    }
     send(ask, (quote, failure) -> quoteSettled(ask, asker, quote, failure));
   }
 
   private void send(QuoteAsk ask, BiConsumer<SignedQuote, QuoteUnavailableException> then) {
-    Optional<String> ahead = TimeRewind.diagnosis(ask.logTimeMillis(), context.stampMillis());
+    Optional<String> skew = TimeRewind.diagnosis(ask.logTimeMillis(), context.stampMillis());
     context.whenFetched(
-        ahead.isEmpty()
+        skew.isEmpty()
             ? source.fetch(ask)
-            : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(ahead.get())),
+            : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(skew.get())),
         (quote, failure) -> {
           if (failure != null && !(failure instanceof QuoteUnavailableException)) {
             throw new IllegalStateException("fetching a quote failed", failure);
@@ -418,6 +571,7 @@ public final class QuoteInput implements ExternalInput {
       finalAnswers.priced(ask.symbol());
     } else if (failure.reason() == Reason.REJECTED
         && ask.forTrigger()
+        && (ask.isScheduled() || !ahead.isInFlight(ask.symbol()))
         && machine.standing().has(Feature.STOCK_PRICES)) {
       finalAnswers.add(
           ask.symbol(),
@@ -430,7 +584,11 @@ public final class QuoteInput implements ExternalInput {
   private void quoteSettled(
       QuoteAsk ask, Waiting asker, SignedQuote quote, QuoteUnavailableException failure) {
     String symbol = ask.symbol();
-    asked.remove(symbol);
+    boolean isAwaited = Boolean.FALSE.equals(asked.remove(symbol));
+    askedByUser.remove(symbol);
+    if (ahead.isInFlight(symbol) && !aheadSettled(ask, asker, quote, failure, isAwaited)) {
+      return;
+    }
     String held = valued.remove(symbol);
     if (held != null && failure != null && OrderChecks.concernsAll(failure)) {
       wanted.refused(held, failure.problem().equals(PriceProblems.BUDGET));
@@ -445,16 +603,41 @@ public final class QuoteInput implements ExternalInput {
       // Commands that joined it now need no quote, or ask for themselves.
       context.wake(symbol);
     } else if (failure == null) {
-      boolean hitForAsker = !quote.getCached() && quote.getUser().equals(ask.user());
       pausedRefreshes.remove(symbol);
       checks.priced(stocks.keyOf(symbol), "", ask.logTimeMillis());
-      prices.addFresh(new FreshQuote(quote, hitForAsker ? asker : null));
+      prices.addFresh(FreshQuote.lookedUp(quote, ask, asker));
     } else if (isNextPrice() && mayUseOldPrice(symbol, failure)) {
       proceedWithLatestPrice(symbol);
     } else {
       checks.failed(stocks.keyOf(symbol), failure, ask.logTimeMillis());
       quoteFailed(ask, failure);
     }
+  }
+
+  /**
+   * A lookup that was begun ahead has ended.
+   *
+   * @param isAwaited whether a command that has its turn has joined it
+   * @return whether its outcome is that command's
+   */
+  private boolean aheadSettled(
+      QuoteAsk ask,
+      Waiting asker,
+      SignedQuote quote,
+      QuoteUnavailableException failure,
+      boolean isAwaited) {
+    String symbol = ask.symbol();
+    if (failure == null && !isAwaited && !isOnSchedule(symbol)) {
+      ahead.hold(symbol, FreshQuote.lookedUp(quote, ask, asker));
+      return false;
+    }
+    ahead.end(symbol, failure);
+    if (failure == null || failure.reason() == Reason.NOT_IN_TIME) {
+      return isAwaited;
+    }
+    // The proxy and the desk do more for a command that asks for itself.
+    context.wake(symbol);
+    return false;
   }
 
   private boolean mayUseOldPrice(String symbol, QuoteUnavailableException failure) {

@@ -108,7 +108,7 @@ final class ScheduledFetches {
               ? PriceReader.timeFault(quote.getTimeMillis(), quote.getQuoteServerTimeMillis())
               : "",
           logTime);
-      prices.addFresh(new FreshQuote(quote, null));
+      prices.addFresh(new FreshQuote(quote, null, true));
       fetchDue();
     } else if (OrderChecks.concernsAll(failure)) {
       schedule.pause(stock, logTime, failure.pauseMillis());

@@ -35,8 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way in which a deadline reaches the leader ends a wait for the price of ABC in time. */
 class DeadlinesTest {
-  private static final String OWN =
-      "no price of ABC: the lookup has not ended in time, and goes on";
+  private static final String OWN = "no price of ABC: the price source has not answered yet";
   private static final String BEHIND =
       "it waited behind an earlier command of the same user: " + OWN;
   private static final int TIMEOUT_MILLIS = 20_000;

@@ -20,7 +20,8 @@ class PriceBoardTest {
     FreshQuote other = quote("XYZ", 3);
     List.of(first, second, other).forEach(board::addFresh);
 
-    assertThat(board.pollFresh(symbol -> !symbol.equals("ABC"))).containsExactly(other);
+    assertThat(board.pollFresh(each -> !each.quote().getSymbol().equals("ABC")))
+        .containsExactly(other);
     assertThat(board.pollFresh(any -> true)).containsExactly(first);
     assertThat(board.pollFresh(any -> true)).containsExactly(second);
     assertThat(board.isFresh("ABC")).isFalse();
@@ -28,7 +29,7 @@ class PriceBoardTest {
 
   private static FreshQuote quote(String symbol, long cents) {
     return new FreshQuote(
-        SignedQuote.newBuilder().setSymbol(symbol).setPriceCents(cents).build(), null);
+        SignedQuote.newBuilder().setSymbol(symbol).setPriceCents(cents).build(), null, true);
   }
 
   @Test

@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Lists;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.ingress.TestStream;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.batch.BatchedResult;
 import io.rialto.proto.batch.BatchesGrpc;
 import io.rialto.proto.batch.CallBatch;
+import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
@@ -23,6 +26,7 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +109,54 @@ class TiersTest {
     assertThat(codes)
         .containsExactlyInAnyOrder(ResultCode.OK, ResultCode.OVERLOADED, ResultCode.OVERLOADED);
     assertThat(node.proxy.requests()).hasSize(1);
+  }
+
+  @Test
+  void aLookupAheadCountsOnceAndTheLimitRefusesNothingEarly() {
+    set(TierLimits.newBuilder().setQuotesPerMinute(3));
+    execute(alice, "", TestNode.add("alice", 1));
+    node.proxy.hold("AAA");
+    TestStream stream = new TestStream(alice, Callers.openSession(alice));
+    stream.send(
+        stream.command(1, 0, TestNode.quote("alice", "AAA")),
+        stream.command(2, 1, TestNode.quote("alice", "BBB")),
+        stream.command(3, 2, TestNode.quote("alice", "CCC")),
+        stream.command(4, 3, TestNode.add("alice", 1)),
+        stream.command(5, 4, TestNode.quote("alice", "DDD")));
+    await().atMost(TestNode.PATIENCE).until(() -> node.proxy.requests().size() == 3);
+    node.proxy.release("AAA");
+
+    assertThat(Stream.of(1, 2, 3, 4).map(sequence -> stream.reply(sequence).getCode()))
+        .containsOnly(ResultCode.OK);
+    assertThat(stream.reply(5).getMessage()).isEqualTo("your tier allows 3 quote lookups a minute");
+    assertThat(node.proxy.requests())
+        .extracting(request -> request.getSymbol())
+        .containsExactlyInAnyOrder("AAA", "BBB", "CCC");
+  }
+
+  @Test
+  void aCommandWhoseLookupAheadHasFailedDoesNotPayAgain() {
+    set(TierLimits.newBuilder().setQuotesPerMinute(2));
+    execute(alice, "", TestNode.add("alice", 1));
+    CompletableFuture<Void> asked = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    node.proxy.beforeSigning(
+        quote -> {
+          asked.complete(null);
+          released.join();
+          return quote;
+        });
+    TestStream stream = new TestStream(alice, Callers.openSession(alice));
+    stream.send(1, 0, TestNode.quote("alice", "AAA"));
+    await().atMost(TestNode.PATIENCE).until(asked::isDone);
+    node.proxy.fail(
+        Status.UNAVAILABLE, QuoteFailure.newBuilder().setRetryAfterMillis(300_000).build());
+    stream.send(2, 1, TestNode.quote("alice", "BBB"));
+    await().atMost(TestNode.PATIENCE).until(() -> node.proxy.requestsFor("BBB") == 1);
+    released.complete(null);
+
+    assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.QUOTE_UNAVAILABLE);
+    assertThat(node.proxy.requestsFor("BBB")).isEqualTo(2);
   }
 
   @Test

@@ -1,0 +1,112 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.Waiting;
+import io.rialto.node.trading.quotes.QuoteUnavailableException;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The lookups that were begun ahead of their command's turn, by the spelling that is fetched.
+ *
+ * <p>Such a quote is held here, unseen, and goes into the log when a command that needs it has its
+ * turn. So it has no effect on the user's earlier commands, and the audit log gives it its
+ * command's number, just as if it had been fetched then. Confined to the sequencer's thread.
+ */
+final class QuotesAhead {
+
+  /**
+   * One lookup, which its command has paid for.
+   *
+   * @param quote null unless it is held
+   * @param failure null unless it has failed
+   */
+  record Lookup(
+      String symbol,
+      Waiting command,
+      long askedMillis,
+      FreshQuote quote,
+      QuoteUnavailableException failure) {}
+
+  /** In flight or held. */
+  private final Map<String, Lookup> open = new LinkedHashMap<>();
+
+  private final Map<String, Integer> openByUser = new HashMap<>();
+
+  /** Those that have ended before their command's turn, which then need not pay again. */
+  private final ArrayDeque<Lookup> unused = new ArrayDeque<>();
+
+  boolean hasRoom() {
+    return open.size() < Limits.LOOK_AHEAD_QUOTES_MAX;
+  }
+
+  boolean hasRoom(String user) {
+    return openByUser.getOrDefault(user, 0) < Limits.LOOK_AHEAD_USER_QUOTES_MAX;
+  }
+
+  void begin(String symbol, Waiting command, long logTime) {
+    takeUnused(symbol, command);
+    open.put(symbol, new Lookup(symbol, command, logTime, null, null));
+    openByUser.merge(command.laneName(), 1, Integer::sum);
+  }
+
+  boolean isInFlight(String symbol) {
+    return open.containsKey(symbol) && !isHeld(symbol);
+  }
+
+  boolean isHeld(String symbol) {
+    return open.containsKey(symbol) && open.get(symbol).quote() != null;
+  }
+
+  void hold(String symbol, FreshQuote quote) {
+    Lookup asked = open.get(symbol);
+    open.put(symbol, new Lookup(symbol, asked.command(), asked.askedMillis(), quote, null));
+  }
+
+  /** Ends a lookup that is in flight or held; {@code failure} is null unless it has failed. */
+  Lookup end(String symbol, QuoteUnavailableException failure) {
+    Lookup ended = open.remove(symbol);
+    openByUser.merge(ended.command().laneName(), -1, (had, less) -> had == 1 ? null : had + less);
+    if (unused.size() == Limits.LOOK_AHEAD_QUOTES_MAX) {
+      unused.remove();
+    }
+    unused.add(new Lookup(symbol, ended.command(), ended.askedMillis(), null, failure));
+    return ended;
+  }
+
+  /** The lookup that was made for this command, and has ended. */
+  Optional<Lookup> unused(String symbol, Waiting command) {
+    return unused.stream()
+        .filter(each -> each.symbol().equals(symbol) && each.command().isAttemptOf(command))
+        .findFirst();
+  }
+
+  /** Whether there was one; it is forgotten. */
+  boolean takeUnused(String symbol, Waiting command) {
+    return unused.removeIf(
+        each -> each.symbol().equals(symbol) && each.command().isAttemptOf(command));
+  }
+
+  /** Forgets old lookups, and names the quotes that have been held for too long. */
+  List<String> expire(long logTime) {
+    unused.removeIf(each -> logTime - each.askedMillis() > Limits.QUOTE_AGE_MILLIS_MAX);
+    long oldestMillis = logTime - Limits.LOOK_AHEAD_HOLD_MILLIS_MAX;
+    return open.values().stream()
+        .filter(each -> each.quote() != null)
+        .filter(
+            each ->
+                Math.min(each.askedMillis(), each.quote().quote().getTimeMillis()) <= oldestMillis)
+        .map(Lookup::symbol)
+        .toList();
+  }
+
+  void clear() {
+    open.clear();
+    openByUser.clear();
+    unused.clear();
+  }
+}
