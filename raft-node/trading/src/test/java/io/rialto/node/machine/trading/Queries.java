@@ -1,7 +1,5 @@
 package io.rialto.node.machine.trading;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.rialto.machine.Messages;
@@ -65,7 +63,10 @@ public record Queries(StateReader state) implements QueryContext {
 
   public <T> T ask(Message request, Parser<T> parser) {
     CallReply reply = ask(request);
-    assertThat(reply.reason()).isEmpty();
+    // Without AssertJ, which is not on the class path of "rialto simulate".
+    if (!reply.reason().isEmpty()) {
+      throw new AssertionError("the query is rejected: " + reply.reason());
+    }
     return Messages.parse(parser, reply.bytes());
   }
 
