@@ -27,16 +27,33 @@ public abstract class SdkHost {
 
   /** What the client's event loop throws is thrown from the scheduled task. */
   protected final RialtoClient connect(ClientOptions options, RandomGenerator random) {
+    Wires wires = wires(options, random);
+    RialtoClient client = new RialtoClient(options, wires);
+    throwFailures(wires);
+    return client;
+  }
+
+  /** The same for the client of a gateway, as it is used for each HTTP request. */
+  protected final GatewayClient connectGateway(ClientOptions options, RandomGenerator random) {
+    Wires wires = wires(options, random);
+    throwFailures(wires);
+    return new GatewayClient(options, ClientLimits.SESSIONLESS_COMMANDS_MAX, wires)
+        .relay(options.deadline(), () -> false);
+  }
+
+  private Wires wires(ClientOptions options, RandomGenerator random) {
     Wires wires = new Wires(options, new HostScheduler(), this::open, random);
     new MemberWatch(wires, false).start();
-    RialtoClient client = new RialtoClient(options, wires);
+    return wires;
+  }
+
+  private static void throwFailures(Wires wires) {
     wires
         .loop()
         .whenBroken(
             failure -> {
               throw new AssertionError("the SDK failed: " + failure, failure);
             });
-    return client;
   }
 
   /** {@link RialtoClient#close} without waiting. */

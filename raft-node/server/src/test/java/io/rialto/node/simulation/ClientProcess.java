@@ -2,6 +2,7 @@ package io.rialto.node.simulation;
 
 import io.grpc.ManagedChannel;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.GatewayClient;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.client.sdk.SdkHost;
 import java.util.SplittableRandom;
@@ -28,7 +29,16 @@ final class ClientProcess extends SdkHost {
     this.network = network;
     this.name = name;
     this.seesLeaps = seesLeaps;
-    this.sdk = connect(options, new SplittableRandom(world.chance().between(0, 1L << 62)));
+    this.sdk = connect(options, random());
+  }
+
+  private SplittableRandom random() {
+    return new SplittableRandom(world.chance().between(0, 1L << 62));
+  }
+
+  /** A gateway's client in this process, with connections of its own. */
+  GatewayClient gateway(ClientOptions options) {
+    return connectGateway(options, random());
   }
 
   String name() {

@@ -40,6 +40,7 @@ final class Examiner {
   private final Map<Line, Long> latestOfLine = new HashMap<>();
   private final Set<Long> promisedNothing = new HashSet<>();
   private final Set<Long> sessions = new HashSet<>();
+  private final Map<Long, Integer> attempts = new HashMap<>();
   private long logTimeMillis;
   private long acknowledgedIndex;
 
@@ -245,6 +246,16 @@ final class Examiner {
   }
 
   // The clients.
+
+  /** A command has reached a node. Reads have no number, and are counted together under 0. */
+  void attempted(long number) {
+    attempts.merge(number, 1, Integer::sum);
+  }
+
+  /** How often it has reached a node, whatever its client says. */
+  int attempts(long number) {
+    return attempts.getOrDefault(number, 0);
+  }
 
   /** A client has got the machine's answer to a command. */
   void answered(long number, io.rialto.proto.trading.Reply answer) {

@@ -16,6 +16,9 @@ import java.util.concurrent.CompletableFuture;
  * slow at times. A quote counts from the proxy's time of the reply.
  */
 final class QuoteProxies {
+  /** The longest time that a price takes if nothing fails. */
+  static final long FETCH_MILLIS_MAX = 4_020;
+
   private final World world;
   private final Map<String, Long> pricesCents = new HashMap<>();
   private final List<Proxy> proxies;
@@ -44,10 +47,18 @@ final class QuoteProxies {
   /** The proxies as one node's process reaches them. */
   QuoteSource of(NodeProcess asker) {
     return new QuoteSource() {
+      private int outstanding;
+
       @Override
       public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
+        Examiner.check(
+            ++outstanding <= Limits.QUOTES_OUTSTANDING_MAX,
+            "the price of %s for %s would have to wait for a place at a real quote desk",
+            ask.symbol(),
+            ask.user());
         CompletableFuture<SignedQuote> fetched = new CompletableFuture<>();
         answer(asker, ask, fetched);
+        var unused = fetched.whenComplete((quote, failure) -> outstanding--);
         return fetched;
       }
 
@@ -79,7 +90,8 @@ final class QuoteProxies {
       asker.after(chance.between(1_000, 8_000), () -> settled.complete(cached));
       return;
     }
-    long delayMillis = 9 + (chance.percent(66) ? 0 : chance.between(1, 4) * 1_000);
+    boolean isSlow = world.weather().hasSlowQuotes() && !chance.percent(66);
+    long delayMillis = 9 + (isSlow ? chance.between(1, 4) * 1_000 : 0);
     world
         .time()
         .after(

@@ -85,6 +85,15 @@ final class SimulatedAuthentication {
     }
   }
 
+  /** The headers of a batched call, whose token is empty if it has none. */
+  static Metadata headersOf(String token) {
+    Metadata headers = new Metadata();
+    if (!token.isEmpty()) {
+      headers.put(AUTHORIZATION, "Bearer " + token);
+    }
+    return headers;
+  }
+
   private static Token tokenOf(Metadata headers) {
     String header = headers.get(AUTHORIZATION);
     return header == null ? null : Token.parse(header.substring("Bearer ".length()));

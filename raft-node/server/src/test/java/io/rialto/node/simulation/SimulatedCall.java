@@ -10,6 +10,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.SecurityLevel;
 import io.grpc.Status;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.ResolveRequest;
 import java.util.concurrent.Executor;
@@ -17,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A gRPC call over the simulated network: unary, or the stream of commands. Messages arrive in
- * order while the connection carries them. Of those in flight when it does not, or when the call
- * ends, some are lost and some arrive, perhaps much later. A few requests and streams are delayed
- * for longer than their caller waits.
+ * A gRPC call over the simulated network: unary, a batch, or the stream of commands. Messages
+ * arrive in order while the connection carries them. Of those in flight when it does not, or when
+ * the call ends, some are lost and some arrive, perhaps much later. A few requests and streams are
+ * delayed for longer than their caller waits.
  */
 final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
   private final World world;
@@ -36,6 +38,9 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
 
   /** A unary request that waits for the connection. */
   private Message unsent;
+
+  /** As gRPC tells it to the node, which counts from the arrival. */
+  private long timeoutNanos = Sequencer.NO_TIMEOUT;
 
   private long requestArrivalMicros;
   private long replyArrivalMicros;
@@ -82,8 +87,9 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
     }
   }
 
+  /** A batch of calls counts as unary: it has one request. */
   private boolean isUnary() {
-    return method.getType() == MethodDescriptor.MethodType.UNARY;
+    return method.getType().clientSendsOneMessage();
   }
 
   @Override
@@ -99,7 +105,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
   @Override
   public void sendMessage(Q message) {
     Examiner.check(!halfClosed, "the SDK sends on a call that it has half-closed");
-    repliesOwed += message instanceof CommandBatch batch ? batch.getCommandsCount() : 1;
+    repliesOwed += repliesTo(message);
     if (connection == null) {
       unsent = (Message) message;
     } else {
@@ -107,11 +113,21 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
     }
   }
 
+  private static int repliesTo(Object request) {
+    if (request instanceof CallBatch batch) {
+      return batch.getCallsCount();
+    }
+    return request instanceof CommandBatch batch ? batch.getCommandsCount() : 1;
+  }
+
   private void send(Message request) {
     for (ClientStreamTracer.Factory tracers : options.getStreamTracerFactories()) {
       tracers
           .newClientStreamTracer(ClientStreamTracer.StreamInfo.newBuilder().build(), headers)
           .outboundMessage(0);
+    }
+    if (options.getDeadline() != null) {
+      timeoutNanos = options.getDeadline().timeRemaining(TimeUnit.NANOSECONDS);
     }
     long now = world.time().nowMicros();
     requestArrivalMicros = Math.max(requestArrivalMicros, now + requestDelay(request));
@@ -160,7 +176,13 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
         .process
         .run(
             connection.incarnation(),
-            () -> service.serve(headers, request, answer, status -> carryBack(() -> end(status))));
+            () ->
+                service.serve(
+                    headers,
+                    timeoutNanos,
+                    request,
+                    answer,
+                    status -> carryBack(() -> end(status))));
   }
 
   @SuppressWarnings("unchecked") // The service answers each request with its method's reply.

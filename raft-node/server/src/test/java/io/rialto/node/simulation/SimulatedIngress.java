@@ -2,7 +2,11 @@ package io.rialto.node.simulation;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.access.Token;
+import io.rialto.node.ingress.adapter.HeapShare;
 import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.policy.CommandGate;
+import io.rialto.node.ingress.policy.HeapGate;
+import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
@@ -11,6 +15,7 @@ import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.EventLoop;
+import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
@@ -23,6 +28,7 @@ import io.rialto.node.trading.TradingReplies;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.log.LogIn;
 import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.Reply;
@@ -40,18 +46,31 @@ import java.util.function.Function;
 /** Stands in for a node's gRPC services: hands calls to the real sequencer, and answers once. */
 final class SimulatedIngress {
   private static final long LOGIN_MILLIS = 12 * 3_600_000L;
+  private static final long HEAP_BYTES = 1 << 30;
 
   private final World world;
   private final SimulatedNode node;
   private final Sequencer sequencer;
   private final EventLoop loop;
+  private final CommandGate gate;
   private final List<Waiting> keptByFault = new ArrayList<>();
 
-  SimulatedIngress(World world, SimulatedNode node, Sequencer sequencer, EventLoop loop) {
+  SimulatedIngress(
+      World world, SimulatedNode node, Sequencer sequencer, Leaders leaders, EventLoop loop) {
     this.world = world;
     this.node = node;
     this.sequencer = sequencer;
     this.loop = loop;
+    HeapShare<Command> share =
+        new HeapShare<>(
+            "commands",
+            100,
+            state -> world.weather().overloaded() ? HEAP_BYTES : 0,
+            any -> true,
+            "wait");
+    HeapGate heap = new HeapGate(node, List.of(share), HEAP_BYTES, node);
+    // The adapter is asked only about invalid commands, which no program sends.
+    gate = new CommandGate(node, null, leaders, new Refusals(), heap, node);
     node.onLeadershipChange(
         now -> {
           if (now.leading() && !keptByFault.isEmpty()) {
@@ -61,15 +80,21 @@ final class SimulatedIngress {
         });
   }
 
-  void command(Admission who, SessionCommand sent, Consumer<Reply> answer) {
+  void command(Admission who, SessionCommand sent, long timeoutNanos, Consumer<Reply> answer) {
+    world.examiner().attempted(sent.getCommand().getNumber());
     accept(
         who,
         Operations.fault(sent),
-        to -> Operations.sessionCommand(who.caller(), sent, to, System.nanoTime()),
+        to ->
+            isGated()
+                ? gate.admit(identity(who), sent, to, System.nanoTime(), to::refused)
+                : Operations.sessionCommand(who.caller(), sent, to, System.nanoTime()),
+        timeoutNanos,
         answer);
   }
 
-  void request(Admission who, ExecuteRequest sent, Consumer<Reply> answer) {
+  void request(Admission who, ExecuteRequest sent, long timeoutNanos, Consumer<Reply> answer) {
+    world.examiner().attempted(sent.getCommand().getNumber());
     ExecuteRequest request =
         world.planted() == PlantedFault.REQUEST_IDS_PER_LOGIN && who.token() != null
             ? sent.toBuilder()
@@ -79,12 +104,30 @@ final class SimulatedIngress {
     accept(
         who,
         Operations.fault(request),
-        to -> Operations.requestCommand(who.caller(), request, to),
+        to ->
+            isGated()
+                ? gate.admit(identity(who), request, to)
+                : Operations.requestCommand(who.caller(), request, to),
+        timeoutNanos,
         answer);
   }
 
+  /** In runs with faults, the log alone judges rights, so that {@link AccessExaminer} sees it. */
+  private boolean isGated() {
+    return world.weather().isFaultless();
+  }
+
+  private Identity identity(Admission who) {
+    return node.read(new Identity(who.token(), null, null)::in);
+  }
+
   void resolve(Admission who, ResolveRequest sent, Consumer<Reply> answer) {
-    accept(who, Operations.fault(sent), to -> Operations.resolve(who.caller(), sent, to), answer);
+    accept(
+        who,
+        Operations.fault(sent),
+        to -> Operations.resolve(who.caller(), sent, to),
+        Sequencer.NO_TIMEOUT,
+        answer);
   }
 
   void openSession(Admission who, Consumer<OpenSessionReply> answer) {
@@ -92,26 +135,34 @@ final class SimulatedIngress {
             to -> admitted(who, Operations.openSession(who.caller(), to)),
             result -> answer.accept(Replies.openSessionReply(result)),
             refusal -> answer.accept(Replies.openSessionReply(refusal)))
-        .start(who.refusal());
+        .start(who.refusal(), Sequencer.NO_TIMEOUT);
   }
 
   private void accept(
-      Admission who, Refusal fault, Function<ReplyTo, Waiting> operation, Consumer<Reply> answer) {
+      Admission who,
+      Refusal fault,
+      Function<ReplyTo, Waiting> operation,
+      long timeoutNanos,
+      Consumer<Reply> answer) {
     new Call(
             to -> admitted(who, operation.apply(to)),
             result -> answer.accept(TradingReplies.reply(result)),
             refusal -> answer.accept(Replies.reply(refusal)))
-        .start(who.refusal() == null ? fault : who.refusal());
+        .start(who.refusal() == null ? fault : who.refusal(), timeoutNanos);
   }
 
+  /** Null, for what the gate has refused, is passed on. */
   private Waiting admitted(Admission who, Waiting waiting) {
-    world.examiner().access().admitted(waiting.operation(), who.token(), who.knownIndex());
+    if (waiting != null) {
+      world.examiner().access().admitted(waiting.operation(), who.token(), who.knownIndex());
+    }
     return waiting;
   }
 
   /** An operation on users whose answer nobody waits for. */
   void order(Caller caller, Consumer<LoggedOperation.Builder> order) {
-    new Call(to -> Operations.order(caller, order, to), result -> {}, refusal -> {}).start(null);
+    new Call(to -> Operations.order(caller, order, to), result -> {}, refusal -> {})
+        .start(null, Sequencer.NO_TIMEOUT);
   }
 
   /**
@@ -136,7 +187,7 @@ final class SimulatedIngress {
             to -> Operations.order(Caller.NOBODY, operation -> operation.setLogIn(logIn), to),
             result -> answer.accept(loggedIn(name, secret, result)),
             why -> answer.accept(Replies.refused(LogInReply.getDefaultInstance(), why)))
-        .start(refusal);
+        .start(refusal, Sequencer.NO_TIMEOUT);
   }
 
   private LogInReply loggedIn(String name, byte[] secret, Result result) {
@@ -209,12 +260,16 @@ final class SimulatedIngress {
       this.onRefusal = onRefusal;
     }
 
-    void start(Refusal refusal) {
+    void start(Refusal refusal, long timeoutNanos) {
       if (refusal != null) {
         refused(refusal);
         return;
       }
-      sequencer.accept(List.of(operation.apply(this)));
+      Waiting admitted = operation.apply(this);
+      if (admitted == null) {
+        return;
+      }
+      sequencer.accept(List.of(admitted), false, timeoutNanos);
       // Runs right after the sequencer has either queued or refused it.
       loop.execute(() -> wasQueued = !isAnswered);
     }

@@ -1,6 +1,8 @@
 package io.rialto.node.simulation;
 
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.ingress.peers.LeaderStability;
+import io.rialto.node.ingress.peers.StabilityWithoutPeers;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -58,6 +60,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   private SimulatedIngress ingress;
   private SimulatedAuthentication authentication;
   private PeerClocks clocks;
+  private LeaderStability stability;
   private long appliedIndex;
   private boolean ready;
   private boolean applying;
@@ -98,6 +101,10 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
 
   SimulatedAuthentication authentication() {
     return authentication;
+  }
+
+  long leaderStableMillis() {
+    return stability.millis(leadership());
   }
 
   <T> T read(Function<StateView, T> reader) {
@@ -173,7 +180,8 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             this,
             loop);
     sequencer.start();
-    ingress = new SimulatedIngress(world, this, sequencer, loop);
+    stability = StabilityWithoutPeers.watch(id(), this, this);
+    ingress = new SimulatedIngress(world, this, sequencer, leaders, loop);
     authentication = new SimulatedAuthentication(world, this);
   }
 

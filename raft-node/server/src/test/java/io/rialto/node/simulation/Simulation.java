@@ -1,6 +1,5 @@
 package io.rialto.node.simulation;
 
-import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AccountReader;
@@ -15,7 +14,6 @@ import io.rialto.proto.calls.Order;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,22 +24,11 @@ import java.util.function.Consumer;
 
 /** One run from one seed. */
 final class Simulation {
-  private static final List<String> USERS = List.of("alice", "bob", "Bob", "c");
-
   /** Few accounts are cached, so that they are read back all the time. */
   private static final MachineLimits LIMITS = new MachineLimits(100, 80, 1_000, 2, 0, 1_000);
 
   /** The same for every second node, which packs them instead: what is kept must not show. */
   private static final MachineLimits PACKING = new MachineLimits(100, 80, 1_000, 2, 1 << 20, 1_000);
-
-  /** Once faults are over, what still waits must have ended after this. */
-  private static final long BOUND_MICROS = 150 * VirtualTime.SECONDS;
-
-  /** Elections, price deadlines and resolves of what the faults left behind take this long. */
-  private static final long GRACE_MICROS = 30 * VirtualTime.SECONDS;
-
-  /** A client that waits this long for an answer gets one when nothing goes wrong. */
-  private static final Duration PATIENT = Duration.ofSeconds(20);
 
   /** Every second cluster is of an earlier version, and its rows are upgraded from here on. */
   private static final long UPGRADE_INDEX = 60;
@@ -52,6 +39,8 @@ final class Simulation {
   /** Last digits of the seeds with logins. Users need format 5, and the model knows none. */
   private static final List<Integer> AUTHENTICATED_SEEDS = List.of(2, 4, 6);
 
+  private static final long CATCH_UP_MICROS = 30 * VirtualTime.SECONDS;
+
   /**
    * What became of a run that broke no promise.
    *
@@ -61,14 +50,9 @@ final class Simulation {
 
   private final World world;
   private final RaftGroup group;
+  private final Scenario scenario;
   private final List<SimulatedNode> nodes = new ArrayList<>();
-  private final List<TradingProgram> clients = new ArrayList<>();
-  private final ReadingProgram reader;
-  private final RequestingProgram caller;
-  private final Faults faults;
   private final Set<String> audited = new HashSet<>();
-  private final long faultsMicros;
-  private final long callsUntilMicros;
 
   private Simulation(
       long seed, PlantedFault planted, Path directory, Consumer<String> traceReader) {
@@ -89,7 +73,7 @@ final class Simulation {
             examiner,
             Math.floorMod(seed, 2) == 0 ? 0 : UPGRADE_INDEX,
             AUTHENTICATED_SEEDS.contains(Math.floorMod(seed, MODEL_INTERVAL)),
-            new Weather(),
+            new Weather(false),
             planted);
     boolean onDisk = directory != null;
     if (onDisk) {
@@ -98,14 +82,8 @@ final class Simulation {
     List<RaftMember> members = new ArrayList<>();
     group = new RaftGroup(world, members);
     makeNodes(members, directory);
-    faultsMicros = chance.between(15, 40) * VirtualTime.SECONDS;
-    callsUntilMicros = faultsMicros + GRACE_MICROS;
     ClientNetwork network = new ClientNetwork(world, nodes);
-    makeClients(network);
-    reader = new ReadingProgram(world, network, USERS, callsUntilMicros);
-    caller =
-        new RequestingProgram(world, network, USERS, new CommandMix(world), 900, callsUntilMicros);
-    faults = new Faults(world, group, nodes, clients);
+    scenario = new FaultScenario(world, group, nodes, network);
   }
 
   private void makeNodes(List<RaftMember> members, Path directory) {
@@ -119,6 +97,10 @@ final class Simulation {
     }
     for (RaftMember member : members) {
       MachineLimits limits = nodes.size() % 2 == 0 ? LIMITS : PACKING;
+      if (world.weather().isFaultless()) {
+        // The narrow window of sequences would be one more thing to wait for.
+        limits = MachineLimits.standard();
+      }
       ReplicaState state = state(limits, directory == null ? null : directory.resolve(member.id));
       nodes.add(new SimulatedNode(world, group, member, state, quotes, nodes, endpoints));
     }
@@ -131,46 +113,6 @@ final class Simulation {
           : new StateOnDisk(limits, directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private void makeClients(ClientNetwork network) {
-    Chance chance = world.chance();
-    CommandMix mix = new CommandMix(world);
-    int count = (int) chance.between(2, 3);
-    for (int i = 1; i <= count; i++) {
-      Duration deadline = Duration.ofSeconds(chance.of(List.of(1L, 3L, 8L, 20L, 30L)));
-      String name = "client" + i;
-      ClientOptions options = network.options(name, deadline);
-      TradingProgram client =
-          new TradingProgram(
-              world,
-              new ClientProcess(world, network, name, options, chance.percent(50)),
-              () -> new ClientProcess(world, network, name + "b", options, false));
-      if (deadline.compareTo(PATIENT) >= 0) {
-        client.expectSettlementFrom(callsUntilMicros);
-      }
-      clients.add(client);
-      planCommands(client, i, mix);
-    }
-  }
-
-  /** Most commands come while faults happen, in bursts; the last ones when all is calm again. */
-  private void planCommands(TradingProgram client, long number, CommandMix mix) {
-    Chance chance = world.chance();
-    long at = 0;
-    long commands = chance.between(30, 70);
-    for (long order = 1; order <= commands; order++) {
-      if (chance.percent(40)) {
-        at += chance.between(0, faultsMicros / 10);
-      }
-      boolean isLast = order > commands - 4;
-      long start = isLast ? callsUntilMicros : Math.min(at, faultsMicros);
-      long name = Numbers.of(number, order);
-      boolean isFirst = order <= USERS.size();
-      client.plan(
-          start + order,
-          isFirst ? mix.add(USERS.get((int) order - 1), name) : mix.next(chance.of(USERS), name));
     }
   }
 
@@ -187,15 +129,8 @@ final class Simulation {
   private Outcome run() {
     try {
       nodes.forEach(SimulatedNode::start);
-      reader.readSoon();
-      caller.callSoon();
-      faults.begin();
-      if (world.authenticates()) {
-        new Administrator(world, nodes).actSoon();
-      }
-      runUntil(() -> world.time().nowMicros() >= faultsMicros);
-      faults.end();
-      runUntil(this::isComplete);
+      scenario.run();
+      world.time().runUntil(this::isAllApplied, CATCH_UP_MICROS, () -> "a node stays behind");
       checkEnd();
       return new Outcome(
           world.trace().hash(),
@@ -209,20 +144,8 @@ final class Simulation {
     }
   }
 
-  private void runUntil(java.util.function.BooleanSupplier reached) {
-    while (!reached.getAsBoolean()) {
-      if (world.time().nowMicros() > faultsMicros + GRACE_MICROS + BOUND_MICROS) {
-        throw new Violation("not everything completes: " + clients);
-      }
-      world.time().runNext();
-    }
-  }
-
-  private boolean isComplete() {
-    return reader.isFinished()
-        && caller.isFinished()
-        && clients.stream().allMatch(TradingProgram::isFinished)
-        && nodes.stream().allMatch(node -> node.appliedIndex() == world.examiner().logIndex());
+  private boolean isAllApplied() {
+    return nodes.stream().allMatch(node -> node.appliedIndex() == world.examiner().logIndex());
   }
 
   private void checkEnd() {

@@ -1,6 +1,8 @@
 package io.rialto.node.simulation;
 
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Time that passes only when everything due has been done. Actions due together run in order. */
 final class VirtualTime {
@@ -29,14 +31,28 @@ final class VirtualTime {
     events.add(new Event(nowMicros + micros, scheduled++, action));
   }
 
-  /** Runs the next action; false if there is none. */
-  boolean runNext() {
-    Event next = events.poll();
-    if (next == null) {
-      return false;
+  void runFor(long micros) {
+    long endMicros = nowMicros + micros;
+    while (nowMicros < endMicros) {
+      runNext();
     }
+  }
+
+  /** It is a {@link Violation} if the condition is not reached in time. */
+  void runUntil(BooleanSupplier reached, long withinMicros, Supplier<String> otherwise) {
+    long endMicros = nowMicros + withinMicros;
+    while (!reached.getAsBoolean()) {
+      if (nowMicros > endMicros) {
+        throw new Violation(otherwise.get());
+      }
+      runNext();
+    }
+  }
+
+  /** There is always one, because the nodes' timers never rest. */
+  private void runNext() {
+    Event next = events.remove();
     nowMicros = next.atMicros;
     next.action.run();
-    return true;
   }
 }
