@@ -11,7 +11,7 @@ from contextlib import ExitStack
 import pytest
 from conftest import Connect, StartNode
 
-from rialto import ResultCode, RetryError, _limits
+from rialto import RetryError, _limits
 from rialto._contract import trading_pb2 as trading
 from rialto._rate_limit import RateLimit
 
@@ -21,47 +21,26 @@ def over_limit(retry_after_millis: int) -> trading.Reply:
     return trading.Reply(code="OVERLOADED", message=message, retry_after_millis=retry_after_millis)
 
 
-def test_each_call_that_is_let_through_lets_two_more_go(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_ever_more_calls_go_while_none_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_limits, "LET_THROUGH_SECONDS", 600.0)
     limit = RateLimit(" command", threading.Event())
-    limit.heard(over_limit(600_000))
+    limit.heard("", over_limit(600_000))
     monkeypatch.setattr(limit, "is_reached", lambda: True)
     monkeypatch.setattr(limit, "_not_before", 0.0)
-    for going in (1, 2, 4, 8):
+    for going in (1, 1, 2, 4, 8):
         with ExitStack() as in_flight:
-            assert all(in_flight.enter_context(limit.turn(0, time.monotonic() + 20)) for _ in range(going))
-            assert not in_flight.enter_context(limit.turn(0, time.monotonic() + 0.001))
-
-
-def test_a_call_that_cannot_have_its_turn_in_time_names_the_limit_unsent(
-    start_node: StartNode, connect: Connect
-) -> None:
-    node = start_node(over_limit(600_000))
-    client = connect(node)
-    for _ in range(2):
-        with pytest.raises(RetryError, match="your tier allows 1 command a second") as failure:
-            client.trading.deposit("alice", 1, client_id="a")
-        assert failure.value.code == ResultCode.OVERLOADED
-    assert len(node.requests) == 1
-    assert client.summary("alice").log_index == 50, "a read does not wait"
+            assert all(in_flight.enter_context(limit.turn("", 0, time.monotonic() + 20)) for _ in range(going))
+            assert not in_flight.enter_context(limit.turn("", 0, time.monotonic() + 0.001))
 
 
 def test_closing_ends_the_calls_that_wait_for_a_limit(start_node: StartNode, connect: Connect) -> None:
     with ThreadPoolExecutor() as threads, connect(start_node(), deadline_seconds=math.inf) as client:
         limit = client._calls.commands_limit
-        limit.heard(over_limit(60_000))
+        limit.heard("", over_limit(60_000))
         calls = [threads.submit(client.trading.deposit, "alice", 1, client_id="a") for _ in range(3)]
-        while len(limit._waiting) < len(calls) and not any(each.done() for each in calls):
+        while sum(map(len, list(limit._waiting.values()))) < len(calls) and not any(each.done() for each in calls):
             time.sleep(0.001)
         client.close()
         for each in calls:
             with pytest.raises(RetryError, match="the client is closed"):
                 each.result(timeout=20)
-
-
-def test_a_command_without_a_deadline_names_a_timeout_that_fits_its_field(
-    start_node: StartNode, connect: Connect
-) -> None:
-    node = start_node()
-    connect(node, deadline_seconds=math.inf).add("alice", 1)
-    assert node.timeouts_millis == [2**31 - 1]

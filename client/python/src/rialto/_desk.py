@@ -24,9 +24,18 @@ class Desk:
         self._sessions = sessions
         self._seen_log = seen_log
         self._turns = Turns(1)
+        # By user, why its latest command was told to wait; kept while commands of that user are unfinished.
+        self._waits: dict[str, trading.Reply] = {}
 
     def execute(self, command: trading.Command, deadline: float) -> trading.Reply:
         """Blocks until the command has its result; raises what `Client` says of its commands."""
+        try:
+            return self._execute_in_turn(command, deadline)
+        finally:
+            if self._turns.is_idle(command.user):
+                self._waits.pop(command.user, None)
+
+    def _execute_in_turn(self, command: trading.Command, deadline: float) -> trading.Reply:
         with self._turns.take(deadline - self._calls.reserve_seconds, command.user) as has_turn:
             if not has_turn:
                 raise self._without_turn(command.user)
@@ -43,9 +52,13 @@ class Desk:
             return _result(reply)
 
     def _without_turn(self, user: str) -> RetryError:
-        reached = (limit.refusal for limit in self._calls.rate_limits if limit.is_reached())
-        causes = "".join(f" ({refusal.message})" for refusal in reached if refusal is not None)
-        return RetryError(ResultCode.OVERLOADED, f"other commands of {user} were in flight until the deadline{causes}")
+        """A command that was never sent has the cause of those before it."""
+        message = f"other commands of {user} were in flight until the deadline"
+        limit = self._calls.commands_limit
+        cause = self._waits.get(user) or (limit.refusal if limit.is_reached() else None)
+        if cause is None:
+            return RetryError(ResultCode.OVERLOADED, message)
+        return RetryError(cause.code, f"{message} ({cause.message})")
 
     def _may_send(self, session: Session, command: trading.Command, deadline: float) -> bool:
         """An earlier release would drop an order id, shares or a limit, and execute the rest. False if the session has
@@ -105,10 +118,16 @@ class Desk:
             raise
 
     def _send(self, session: Session, command: trading.Command, deadline: float) -> trading.Reply | None:
+        def read(reply: trading.Reply) -> trading.Reply:
+            if reply.code in (trading.OVERLOADED, trading.QUOTE_UNAVAILABLE):
+                self._waits[command.user] = reply
+            else:
+                self._waits.pop(command.user, None)
+            return session.make_room_in_quota(reply)
+
         sequence = session.begin(command.user, deadline)
         try:
-            method = COMMAND.reading(session.make_room_in_quota)
-            ending = self._calls.call(method, lambda: session.message(sequence, command), deadline)
+            ending = self._calls.call(COMMAND.reading(read), lambda: session.message(sequence, command), deadline)
         except RialtoError:
             # There was no log-in to send it with.
             session.answered(sequence)

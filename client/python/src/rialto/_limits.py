@@ -25,8 +25,10 @@ CONNECT_SECONDS = 1.0
 """For a node to take a connection, before the next node is tried."""
 ATTEMPT_SECONDS = 5.0
 """For the reply of one attempt, before another node is asked, unless the node's status says that it is worked on."""
+ATTEMPT_SECONDS_MAX = 30.0
+"""Even then: a call may be lost on its way. The leader sends back what still waits for a price shortly before."""
 SLOW_ATTEMPT_SECONDS = 4.0
-"""Without that reply, before the node is asked for its status; it is asked again after each SILENCE_SECONDS."""
+"""Without an attempt's reply, before the node is asked for its status, and again after each SILENCE_SECONDS."""
 RESERVE_SECONDS_MAX = 5.0
 """Before its deadline, a refused call is not sent again, so that it does not end as unknown. At most a quarter."""
 LET_THROUGH_SECONDS = 0.5
@@ -45,6 +47,8 @@ PAUSE_SECONDS_MAX = 0.5
 """The longest pause between attempts, unless a node asks for a longer one."""
 REFUSED_PAUSE_SECONDS_MAX = 4.0
 """The pause that a node asks for is doubled with each further refusal, up to this."""
+TIMER_SLACK_SECONDS = 0.1
+"""How much later than planned a pause may end."""
 PAUSE_DOUBLINGS_MAX = 10
 """Failures beyond these make no pause longer."""
 

@@ -22,8 +22,6 @@ R = TypeVar("R")
 Metadata = tuple[tuple[str, str], ...]
 
 _STREAM_PATH = "/rialto.trading.v1.Trading/Stream"
-# Java reads the field as a signed integer.
-_TIMEOUT_MILLIS_MAX = 2**31 - 1
 
 
 class Coded(Protocol):
@@ -68,7 +66,7 @@ class Method(Generic[Q, R]):
 
     `invoke` makes it, within so many seconds, and raises NoReplyError; `coded` finds in the reply what the retries
     have to know. One that may not be repeated is not made again once it may have taken effect. A command
-    counts against the rate limits of its login. One that settles an unknown outcome tries until its deadline.
+    counts against the rate limits of its login. A read, or a resolve, loses nothing by a late attempt.
     """
 
     invoke: Invoke[Q, R]
@@ -76,7 +74,7 @@ class Method(Generic[Q, R]):
     may_repeat: bool = True
     is_poll: bool = False
     is_command: bool = False
-    settles: bool = False
+    is_read: bool = False
 
     def reading(self, coded: Callable[[R], Coded]) -> Method[Q, R]:
         """The same call, whose replies somebody else looks at, too."""
@@ -124,7 +122,7 @@ def _command(
     call = connection.channel.unary_stream(
         _STREAM_PATH, trading.CommandBatch.SerializeToString, trading.ReplyBatch.FromString
     )
-    millis = max(1, min(int(seconds * 1000), _TIMEOUT_MILLIS_MAX))
+    millis = max(1, int(seconds * 1000))
     stream = call(trading.CommandBatch(commands=(request,), timeout_millis=millis), timeout=seconds, metadata=metadata)
     try:
         with connection.attempts.watching(stream):
@@ -166,7 +164,7 @@ def _keys(name: str) -> Invoke[Any, Any]:
 
 
 def _once(stub: Callable[[Any], Any], name: str) -> Method[Any, Any]:
-    """Who gives a call up that may not be made again gives up what it was for."""
+    """A call that may not be made again, and so is never abandoned."""
     return Method(_unwatched(stub, name), _itself, may_repeat=False)
 
 
@@ -192,11 +190,11 @@ COMMAND: Method[trading.SessionCommand, trading.Reply] = Method(_command, _itsel
 OPEN_SESSION: Method[trading.OpenSessionRequest, trading.OpenSessionReply] = Method(_trading("OpenSession"), _itself)
 END_SESSION: Method[trading.EndSessionRequest, trading.EndSessionReply] = Method(_trading("EndSession"), _itself)
 RESOLVE: Method[trading.ResolveRequest, trading.ResolveReply] = Method(
-    _trading("Resolve"), lambda read: read.reply, settles=True
+    _trading("Resolve"), lambda read: read.reply, is_read=True
 )
-SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading("Summary"), _itself)
+SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading("Summary"), _itself, is_read=True)
 EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself, is_command=True)
-QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself)
+QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself, is_read=True)
 POLL = replace(QUERY, is_poll=True)
 LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself)
 LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = Method(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import random
 import threading
 import time
@@ -80,6 +81,8 @@ class Calls:
         self.identity = identity
         # Sent at the last moment, a call would end as unknown instead of as a retry.
         self.reserve_seconds = min(_limits.RESERVE_SECONDS_MAX, deadline_seconds / 4)
+        # Numbers the calls as they begin.
+        self.orders = itertools.count()
         self.commands_limit = RateLimit(" command", closing)
         self.lookups_limit = RateLimit(" quote lookup", closing)
         self.rate_limits = (self.commands_limit, self.lookups_limit)
@@ -90,8 +93,10 @@ class Calls:
         `request` is asked for each attempt. Raises RejectedError or RetryError if it is too large or there is no login
         for it, and surely nothing has happened.
         """
-        require_small(request())
-        attempts = _Attempts(self, method, request, deadline)
+        first: Any = request()
+        require_small(first)
+        kind = first.command.call.type if method.is_command else ""
+        attempts = _Attempts(self, method, request, deadline, kind)
         try:
             ending = attempts.next()
             while ending is None:
@@ -112,7 +117,10 @@ def require_small(request: Any) -> None:
 class _Attempts(Generic[Q, R]):
     """One call; each step returns its ending, or None if it goes on."""
 
-    def __init__(self, calls: Calls, method: Method[Q, R], request: Callable[[], Q], deadline: float) -> None:
+    def __init__(
+        self, calls: Calls, method: Method[Q, R], request: Callable[[], Q], deadline: float, kind: str
+    ) -> None:
+        """`kind` names a typed command, for its turn under a rate limit."""
         self.is_awaited = True
         self._calls = calls
         self._ring = calls.ring
@@ -120,7 +128,8 @@ class _Attempts(Generic[Q, R]):
         self._method = method
         self._request = request
         self._deadline = deadline
-        self._begun = time.monotonic()
+        self._kind = kind
+        self._order = next(calls.orders)
         self._endpoint = ""
         self._refusal: Coded | None = None
         self._is_uncertain = False
@@ -132,7 +141,7 @@ class _Attempts(Generic[Q, R]):
         """Makes the next attempt, and waits as long as it asks for."""
         if self._calls.closing.is_set():
             self._trouble = "the client is closed"
-        if self._seconds_left() <= 0 or self._calls.closing.is_set():
+        if self._seconds_to_begin() <= 0 or self._calls.closing.is_set():
             return self._give_up()
         begun = time.monotonic()
         self._endpoint = self._ring.preferred()
@@ -140,7 +149,8 @@ class _Attempts(Generic[Q, R]):
             metadata = self._metadata()
             answer = off_main_thread(lambda: self._attempt_in_turn(metadata))
         except NoConnectionError as failure:
-            return self._failed(self._endpoint, failure)
+            self._failed(self._endpoint, failure)
+            return None
         except NoReplyError as failure:
             return self._lost(self._endpoint, failure, begun)
         except RialtoError as failure:
@@ -159,7 +169,7 @@ class _Attempts(Generic[Q, R]):
         """None if nothing was sent, because the call's turn did not come in time or the client is closed."""
         with ExitStack() as turns:
             for limit in self._limits_to_wait_for():
-                if not turns.enter_context(limit.turn(self._begun, self._latest_start())):
+                if not turns.enter_context(limit.turn(self._kind, self._order, self._latest_start())):
                     self._refusal = limit.refusal
                     self._trouble = self._trouble or "it waited for a rate limit"
                     return None
@@ -173,7 +183,7 @@ class _Attempts(Generic[Q, R]):
             answer = self._attempt(self._endpoint, metadata)
             if self._method.is_command:
                 for limit in self._calls.rate_limits:
-                    limit.heard(cast(Coded, answer.reply))
+                    limit.heard(self._kind, cast(Coded, answer.reply))
         return answer
 
     def _limits_to_wait_for(self) -> tuple[RateLimit, ...]:
@@ -190,7 +200,10 @@ class _Attempts(Generic[Q, R]):
         ) as connection:
             if not self.is_awaited:
                 raise NoConnectionError("the caller was interrupted while the connection was made")
-            return self._method.invoke(connection, self._request(), max(0.0, self._seconds_left()), metadata)
+            left = max(0.0, self._seconds_left())
+            # Who gives a call up that may not be made again gives up what it was for.
+            seconds = min(left, _limits.ATTEMPT_SECONDS_MAX) if self._method.may_repeat else left
+            return self._method.invoke(connection, self._request(), seconds, metadata)
 
     def _lost(self, endpoint: str, failure: NoReplyError, begun: float) -> Ending[R] | None:
         if failure.status is StatusCode.UNAUTHENTICATED:
@@ -198,7 +211,8 @@ class _Attempts(Generic[Q, R]):
         self._is_uncertain = True
         if failure.status in _FINAL or not self._method.may_repeat:
             return self._give_up(endpoint, failure)
-        return self._failed(endpoint, failure)
+        self._failed(endpoint, failure)
+        return None
 
     def _answered(self, endpoint: str, answer: Answer[R], begun: float) -> Ending[R] | None:
         self._ring.forwarded_to(answer.leader)
@@ -232,13 +246,13 @@ class _Attempts(Generic[Q, R]):
         identity = self._calls.identity
         return identity is not None and identity.renew(begun)
 
-    def _failed(self, endpoint: str, failure: Exception) -> Ending[R] | None:
+    def _failed(self, endpoint: str, failure: Exception) -> None:
         """No reply came: the next node is tried at once, but after a round of all of them there are pauses."""
         self._trouble = f"{endpoint}: {failure}"
         self._ring.failed(endpoint)
         self._failures_in_a_row += 1
         self._pauses_asked_in_a_row = 0
-        return self._pause(_backoff(self._failures_in_a_row - len(self._ring)))
+        self._pause(_backoff(self._failures_in_a_row - len(self._ring)))
 
     def _refused(self, endpoint: str, coded: Coded) -> Ending[R] | None:
         if (self._is_uncertain and not self._method.may_repeat) or _needs_upgrade(coded):
@@ -246,18 +260,20 @@ class _Attempts(Generic[Q, R]):
         pauses_asked, self._pauses_asked_in_a_row = self._pauses_asked_in_a_row, 0
         if self._method.is_command and any(limit.is_named_by(coded) for limit in self._calls.rate_limits):
             # It waits in the limit's line instead.
-            return self._pause(0.0)
+            return None
         self._failures_in_a_row += 1
         if coded.code in _FOR_ANOTHER_NODE:
             leader = coded.leader.endpoint
             if leader == endpoint or not self._ring.hint(leader):
                 self._ring.pass_over(endpoint)
             is_quick = self._failures_in_a_row <= _limits.QUICK_MOVES_MAX
-            return self._pause(0.0 if is_quick else _jittered(_limits.LEADERLESS_SECONDS))
-        if coded.retry_after_millis > 0:
+            self._pause(0.0 if is_quick else _jittered(_limits.LEADERLESS_SECONDS))
+        elif coded.retry_after_millis > 0:
             self._pauses_asked_in_a_row = pauses_asked + 1
-            return self._pause(_asked_pause(coded.retry_after_millis / 1000, pauses_asked))
-        return self._pause(_backoff(self._failures_in_a_row))
+            self._pause(_asked_pause(coded.retry_after_millis / 1000, pauses_asked, self._seconds_to_begin()))
+        else:
+            self._pause(_backoff(self._failures_in_a_row))
+        return None
 
     def _give_up(self, endpoint: str = "", failure: Exception | None = None) -> Ending[R]:
         trouble = self._trouble if failure is None else f"{endpoint}: {failure}"
@@ -268,19 +284,18 @@ class _Attempts(Generic[Q, R]):
             trouble += f"; the last refusal was {name_of(refusal.code)}: {refusal.message}"
         return Ending(None, False, self._is_uncertain, trouble, refusal.code)
 
-    def _pause(self, seconds: float) -> Ending[R] | None:
-        """Ends a refused call at once if its next attempt would be too late."""
-        is_refused = self._refusal is not None and not self._is_uncertain
-        if is_refused and time.monotonic() + seconds >= self._latest_start():
-            return self._give_up()
+    def _pause(self, seconds: float) -> None:
         if seconds > 0:
-            self._calls.closing.wait(max(0.0, min(seconds, self._seconds_left())))
-        return None
+            self._calls.closing.wait(max(0.0, min(seconds, self._seconds_to_begin())))
+
+    def _seconds_to_begin(self) -> float:
+        """For how much longer an attempt may begin. Only a call that was refused, or has to queue, keeps a reserve."""
+        return (self._deadline if self._refusal is None else self._latest_start()) - time.monotonic()
 
     def _latest_start(self) -> float:
-        """An outcome that is unknown already has nothing to lose by a late attempt."""
-        is_unknown = self._is_uncertain or self._method.settles
-        return self._deadline - (0.0 if is_unknown else self._calls.reserve_seconds)
+        """A read has nothing to lose by a late attempt, nor has a call whose outcome is unknown already."""
+        keeps_reserve = not (self._is_uncertain or self._method.is_read)
+        return self._deadline - (self._calls.reserve_seconds if keeps_reserve else 0.0)
 
     def _seconds_left(self) -> float:
         return self._deadline - time.monotonic()
@@ -297,10 +312,12 @@ def _jittered(seconds: float) -> float:
     return seconds * random.uniform(1.0, 1.25)
 
 
-def _asked_pause(seconds: float, earlier: int) -> float:
-    """The pause that a node asked for, doubled for each earlier one in a row."""
-    doubled = seconds * 2 ** min(earlier, _limits.PAUSE_DOUBLINGS_MAX)
-    return _jittered(max(seconds, min(doubled, _limits.REFUSED_PAUSE_SECONDS_MAX)))
+def _asked_pause(asked: float, earlier: int, seconds_to_begin: float) -> float:
+    """The pause that a node asked for, doubled for each earlier one in a row while a last attempt still fits."""
+    doubled = asked * 2 ** min(earlier, _limits.PAUSE_DOUBLINGS_MAX)
+    grown = _jittered(max(asked, min(doubled, _limits.REFUSED_PAUSE_SECONDS_MAX)))
+    latest = seconds_to_begin - _limits.TIMER_SLACK_SECONDS
+    return min(grown, latest) if latest >= asked else grown
 
 
 def _backoff(failures: int) -> float:

@@ -18,6 +18,10 @@ class Turns:
         # The first `at_once` tickets of a line have their turn.
         self._lines: dict[str, list[queue.SimpleQueue[bool]]] = {}
 
+    def is_idle(self, key: str) -> bool:
+        """Whether nobody has the key's turn or waits for it."""
+        return key not in self._lines
+
     @contextmanager
     def take(self, deadline: float, key: str = "") -> Iterator[bool]:
         """Waits in the key's line, and yields whether the turn has come by the deadline."""

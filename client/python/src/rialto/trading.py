@@ -105,7 +105,7 @@ class Trading:
         """A user's events, or everyone's, each once and oldest first, after the cursor of an event or a summary.
 
         The iteration ends at the end of the log or, with `follow`, when the client is closed. It raises EventGapError
-        where events are hidden, lost or undone.
+        where events are hidden, lost or undone, and RetryError after an outage as long as the deadline.
         """
         wait_seconds = min(_limits.EVENT_WAIT_SECONDS_MAX, self._calls.deadline_seconds / 2) if follow else 0
         request = calls.ListEventsRequest(
