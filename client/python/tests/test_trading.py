@@ -70,7 +70,9 @@ def test_rules_are_changed_within_their_limits(client: Client) -> None:
 
 
 @pytest.mark.cluster
-@pytest.mark.parametrize(("index", "printed"), [(1, "order_filled"), (2, "shares held for 60 s"), (3, "Disney")])
+@pytest.mark.parametrize(
+    ("index", "printed"), [(1, "GHI filled"), (2, "order_filled"), (4, "shares held for 60 s"), (5, "Disney")]
+)
 def test_the_manuals_example_runs(client: Client, capsys: pytest.CaptureFixture[str], index: int, printed: str) -> None:
     page = (CHECKOUT / "docs/coding/python.md").read_text(encoding="utf-8")
     exec(re.findall(r"^```python\n(.*?)^```$", page, re.DOTALL | re.MULTILINE)[index], {"client": client})
