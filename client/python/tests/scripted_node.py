@@ -42,7 +42,6 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.log_ins: deque[access_pb2.LogInReply] = deque()
         self.resolves: deque[trading.Reply] = deque()
         self.commands: list[trading.SessionCommand] = []
-        self.timeouts_millis: list[int] = []
         self.summaries: list[trading.SummaryRequest] = []
         self.requests: list[trading.ExecuteRequest] = []
         self.queries: list[trading.QueryRequest] = []
@@ -60,7 +59,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self._status_asked = threading.Condition()
         self.new_passwords: list[access_pb2.SetPasswordRequest] = []
         self._lock = threading.Lock()
-        self._server = grpc.server(futures.ThreadPoolExecutor(max_workers=8))
+        self._server = grpc.server(futures.ThreadPoolExecutor(max_workers=64))
         services: list[Callable[[Any, Any], None]] = [
             trading_pb2_grpc.add_TradingServicer_to_server,
             access_pb2_grpc.add_AccessServicer_to_server,
@@ -98,7 +97,6 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
     def Stream(self, batches: Iterator[trading.CommandBatch], context: Any) -> Iterator[trading.ReplyBatch]:
         self._name_leader(context)
         for batch in batches:
-            self.timeouts_millis.append(batch.timeout_millis)
             for command in batch.commands:
                 reply = self._answer(command, context)
                 yield trading.ReplyBatch(

@@ -1,4 +1,4 @@
-"""Runs client/scenarios.txt, which describes each scenario."""
+"""Runs client/scenarios.txt, which describes each scenario. Those about waiting are in test_waiting_scenarios.py."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 import grpc
 import pytest
+from scenario_list import Line, read_lines
 from scenario_node import EARLIER_SESSION, USER, ScenarioNode
 
 from rialto import Client, CommandKind, Handle, RejectedError, ResultCode, RetryError, RialtoError, UnknownOutcomeError
@@ -36,24 +36,6 @@ CALLS: dict[str, Callable[[Client, str], object]] = {
     "put-user": lambda client, user: client.access.put_user(user),
     "make-code": lambda client, user: client.access.make_code(user),
 }
-
-
-class Line(NamedTuple):
-    scenario: str
-    call: str
-    outcome: str
-    applied: int
-
-
-def read_lines() -> list[Line]:
-    text = (Path(__file__).parents[2] / "scenarios.txt").read_text(encoding="utf-8")
-    (_, absent), *rows = (line.split() for line in text.splitlines() if line and not line.startswith("#"))
-    return [
-        Line(scenario, call, expected[-2], int(expected[-1]))
-        for scenario, calls, *expected in rows
-        for call in calls.split(",")
-        if call not in absent.split(",")
-    ]
 
 
 def outcome_of(call: Callable[[], object]) -> str:
@@ -148,7 +130,7 @@ def scenario(run: Scenario) -> Scenario:
     return run
 
 
-@pytest.mark.parametrize("line", read_lines(), ids=lambda line: f"{line.scenario}:{line.call}")
+@pytest.mark.parametrize("line", read_lines(waiting=False), ids=str)
 def test_a_call_ends_as_the_list_says(line: Line, stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:
     stage = Stage(line.call, stack, monkeypatch)
     assert SCENARIOS[line.scenario](stage) == line.outcome
@@ -162,7 +144,7 @@ def stack() -> Iterator[ExitStack]:
 
 
 def test_the_list_and_this_module_have_the_same_scenarios() -> None:
-    assert {line.scenario for line in read_lines()} == set(SCENARIOS)
+    assert {line.scenario for line in read_lines(waiting=False)} == set(SCENARIOS)
 
 
 @scenario

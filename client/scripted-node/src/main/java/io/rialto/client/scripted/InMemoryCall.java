@@ -167,6 +167,13 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
     }
 
     @Override
+    public Attributes getAttributes() {
+      return options.getDeadline() == null
+          ? Attributes.EMPTY
+          : Attributes.newBuilder().set(InMemoryNetwork.DEADLINE, options.getDeadline()).build();
+    }
+
+    @Override
     public boolean isCancelled() {
       return ended;
     }

@@ -1,8 +1,10 @@
 package io.rialto.client.scripted;
 
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -19,6 +21,9 @@ import java.util.concurrent.TimeUnit;
  * time.
  */
 public final class InMemoryNetwork {
+
+  /** An attribute of each server call that has a deadline, which a real node has in its context. */
+  public static final Attributes.Key<Deadline> DEADLINE = Attributes.Key.create("deadline");
 
   private final VirtualClock clock;
   private final List<InMemoryServer> nodes;

@@ -4,7 +4,9 @@ import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.MakeCodeRequest;
 import io.rialto.proto.access.PutUserRequest;
+import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletionException;
 enum ScenarioCall {
   COMMAND,
   REQUEST,
+  ORDER,
   RESOLVE,
   READ,
   PUT_USER,
@@ -47,10 +50,21 @@ enum ScenarioCall {
     return outcome(CommandResult.Kind.of(code.getNumber()));
   }
 
+  static Command order(String user, int number) {
+    return Commands.call(
+        user,
+        PlaceOrderRequest.newBuilder()
+            .setClientId("order-" + number)
+            .setSide("buy")
+            .setSymbol("ABC")
+            .setShares(1)
+            .build());
+  }
+
   MethodDescriptor<?, ?> method() {
     return switch (this) {
       case COMMAND -> TradingGrpc.getStreamMethod();
-      case REQUEST -> TradingGrpc.getExecuteMethod();
+      case REQUEST, ORDER -> TradingGrpc.getExecuteMethod();
       case RESOLVE -> TradingGrpc.getResolveMethod();
       case READ -> TradingGrpc.getSummaryMethod();
       case PUT_USER -> AccessGrpc.getPutUserMethod();
@@ -105,6 +119,7 @@ enum ScenarioCall {
     return switch (this) {
       case COMMAND -> outcome(client.add(user, 100).kind());
       case REQUEST -> outcome(client.request("", Commands.add(user, 100)).join().kind());
+      case ORDER -> outcome(client.requestIdempotent(order(user, 1)).join().kind());
       case RESOLVE -> outcome(client.resolve(ScenarioNode.EARLIER_SESSION, 1).join().kind());
       case READ -> outcome(client.summary(user, Consistency.STRICT).join().getCode());
       case PUT_USER -> {

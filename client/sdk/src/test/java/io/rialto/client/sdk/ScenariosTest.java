@@ -15,8 +15,6 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +26,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -54,8 +51,6 @@ class ScenariosTest {
   private interface Scenario {
     String run(ScenarioCall call) throws Exception;
   }
-
-  record Line(String scenario, ScenarioCall call, String outcome, int applied) {}
 
   private final Map<String, Scenario> scenarios =
       Map.ofEntries(
@@ -93,19 +88,12 @@ class ScenariosTest {
   private ScenarioNode node;
   private VirtualClients virtual;
 
-  static List<Line> lines() throws IOException {
-    List<Line> lines = new ArrayList<>();
-    // The mutation tests run this class in raft-node/server.
-    for (String text : Files.readAllLines(Path.of("../../client/scenarios.txt"))) {
-      if (!text.isBlank() && !text.startsWith("#") && !text.startsWith("not-in-python")) {
-        String[] words = text.split(" +", -1);
-        Stream.of(words[1].split(",", -1))
-            .map(ScenarioCall::named)
-            .forEach(
-                call -> lines.add(new Line(words[0], call, words[2], Integer.parseInt(words[3]))));
-      }
-    }
-    return lines;
+  static List<ScenarioLine> lines() throws IOException {
+    return ScenarioLine.read().stream().filter(line -> !line.isAboutWaiting()).toList();
+  }
+
+  static List<ScenarioLine> waitingLines() throws IOException {
+    return ScenarioLine.read().stream().filter(ScenarioLine::isAboutWaiting).toList();
   }
 
   @BeforeEach
@@ -122,15 +110,23 @@ class ScenariosTest {
 
   @Test
   void theListAndThisClassHaveTheSameScenarios() throws IOException {
-    assertThat(lines().stream().map(Line::scenario)).hasSameElementsAs(scenarios.keySet());
+    assertThat(lines().stream().map(ScenarioLine::scenario)).hasSameElementsAs(scenarios.keySet());
+    assertThat(waitingLines().stream().map(ScenarioLine::scenario))
+        .hasSameElementsAs(WaitingScenarios.BY_NAME.keySet());
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("lines")
-  void aCallEndsAsTheListSays(Line line) throws Exception {
+  void aCallEndsAsTheListSays(ScenarioLine line) throws Exception {
     assertThat(scenarios).containsKey(line.scenario());
     assertThat(scenarios.get(line.scenario()).run(line.call())).isEqualTo(line.outcome());
     assertThat(node.applied()).as("times applied").isEqualTo(line.applied());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("waitingLines")
+  void aCallThatWaitsEndsAsTheListSays(ScenarioLine line) {
+    new WaitingScenarios(line).run();
   }
 
   private ClientOptions options(Duration deadline) {
