@@ -19,7 +19,7 @@ import java.util.TreeSet;
 final class Throttle {
   static final long TICK_MILLIS = 100;
 
-  /** Refusals come at once. Calls that have got none for so long have passed, and are slow. */
+  /** If no call has passed or been refused for so long, the admitted ones are slow: more go. */
   private static final long STALL_MILLIS = 500;
 
   /** More than a client sends at once. */
@@ -28,6 +28,7 @@ final class Throttle {
   private record Lane(String kind, NavigableSet<ThrottledCall> calls) {}
 
   private final Wires wires;
+  private final Throttles.Limit limit;
   private final Runnable whenIdle;
 
   /** The one whose turn it is comes first. */
@@ -43,8 +44,9 @@ final class Throttle {
   private int passed;
   private long admittedNanos;
 
-  Throttle(Wires wires, Runnable whenIdle) {
+  Throttle(Wires wires, Throttles.Limit limit, Runnable whenIdle) {
     this.wires = wires;
+    this.limit = limit;
     this.whenIdle = whenIdle;
     wires.loop().after(TICK_MILLIS, this::tick);
   }
@@ -133,8 +135,10 @@ final class Throttle {
         whenIdle.run();
         return;
       }
+      // The limit on commands refuses at once, so they have passed. An order meets the limit on
+      // lookups only after its user's earlier ones have their prices.
       passed = Math.min(PERMITS_MAX, Math.max(1, 2 * passed));
-      grant(passed);
+      grant(limit == Throttles.Limit.COMMANDS ? passed : 1);
     }
     wires.loop().after(TICK_MILLIS, this::tick);
   }

@@ -41,6 +41,7 @@ final class Throttles {
 
   Throttle open(Wires wires, Limit limit) {
     return throttles.computeIfAbsent(
-        new Key(wires.login(), limit), key -> new Throttle(wires, () -> throttles.remove(key)));
+        new Key(wires.login(), limit),
+        key -> new Throttle(wires, limit, () -> throttles.remove(key)));
   }
 }
