@@ -245,7 +245,7 @@ final class EntryAssembly implements InputContext {
     if (taken.isEmpty()) {
       return;
     }
-    boolean takesHead = taken.get(0) == head;
+    boolean takesHead = head.isSameAs(taken.get(0));
     surroundings.waitedForInput(
         Lane.inputWaitNanos(taken, lackingSinceNanos, nanos())
             + (takesHead ? Lane.inputWaitNanos(lane.waiting, lackingSinceNanos, nanos()) : 0));
@@ -261,7 +261,7 @@ final class EntryAssembly implements InputContext {
     }
     if (!refused.isEmpty()) {
       Refusal behind = refusal.forThoseBehind();
-      surroundings.sendBack(refused, refused.get(0) == head ? refusal : behind, behind);
+      surroundings.sendBack(refused, head.isSameAs(refused.get(0)) ? refusal : behind, behind);
     }
   }
 
@@ -369,7 +369,7 @@ final class EntryAssembly implements InputContext {
     sendBackFrom(
         lane,
         each ->
-            (head.session() == 0 ? each != head : each.session() != head.session())
+            (head.session() == 0 ? !head.isSameAs(each) : each.session() != head.session())
                 && missingFor(each, logTime) != null,
         refusal);
   }

@@ -118,7 +118,7 @@ final class Lanes {
    * same session, which must not overtake it. If the head is among them, the next has its turn.
    */
   List<Waiting> takeOut(Lane lane, Predicate<Waiting> isChosen) {
-    Waiting head = lane.waiting.peek();
+    Waiting head = lane.waiting.element();
     List<Waiting> taken = new ArrayList<>();
     Set<Long> sessions = new HashSet<>();
     lane.earliestDeadline = null;
@@ -134,7 +134,7 @@ final class Lanes {
     }
     waiting -= taken.size();
     lane.lookedAhead = Math.max(0, lane.lookedAhead - taken.size());
-    if (lane.waiting.peek() != head) {
+    if (!head.isSameAs(lane.waiting.peek())) {
       stopAwaitingInput(lane);
       lane.headLeft();
       putBack(lane);

@@ -119,12 +119,18 @@ public record Waiting(
         deadline);
   }
 
+  /** Two operations that have arrived separately differ, whatever they hold. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean isSameAs(Waiting other) {
+    return this == other;
+  }
+
   /**
    * Whether both are the same command: this very operation, or another attempt of it. A typed call
    * needs no request id for that, since it can have an id in its body.
    */
   public boolean isAttemptOf(Waiting other) {
-    return this == other
+    return isSameAs(other)
         || (Objects.equals(attempt, other.attempt)
             && command != null
             && (attempt != null || command.hasCall())

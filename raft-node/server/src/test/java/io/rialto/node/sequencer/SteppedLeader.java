@@ -48,8 +48,8 @@ final class SteppedLeader implements EntryAssembly.Surroundings, QuoteSource, Au
       new EntryAssembly(machine, quotes, new AccountCap(machine), this);
   private final Map<String, Fetch> lookups = new LinkedHashMap<>();
   private final Map<EntryInFlight, LogEntry> inFlight = new LinkedHashMap<>();
-  private final Map<Waiting, Result> results = new IdentityHashMap<>();
-  private final Map<Waiting, Refusal> refusals = new IdentityHashMap<>();
+  private final IdentityHashMap<Waiting, Result> results = new IdentityHashMap<>();
+  private final IdentityHashMap<Waiting, Refusal> refusals = new IdentityHashMap<>();
   private long millis = LargeAccountsTest.NOW_MILLIS;
   private long entries;
   private long term = 1;
@@ -289,7 +289,8 @@ final class SteppedLeader implements EntryAssembly.Surroundings, QuoteSource, Au
 
   @Override
   public void sendBack(List<Waiting> operations, Refusal first, Refusal behind) {
-    operations.forEach(each -> refusals.put(each, each == operations.get(0) ? first : behind));
+    operations.forEach(
+        each -> refusals.put(each, each.isSameAs(operations.get(0)) ? first : behind));
   }
 
   @Override
