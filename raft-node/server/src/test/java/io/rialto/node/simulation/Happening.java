@@ -70,6 +70,14 @@ enum Happening {
   ADMITTED_COMMAND_OUTLIVES_TOKEN,
   /** A command was executed under one token and recognised as a duplicate under another. */
   DUPLICATE_AFTER_NEW_LOGIN,
+  /** Without a fault, a call was done by one attempt that took over 5 s. */
+  LONG_ATTEMPT_DONE,
+  /** Without a fault, a call was refused and done by a later attempt. */
+  DONE_AFTER_REFUSAL,
+  RETRY_FOR_LACK_OF_A_PRICE,
+  RETRY_FOR_COMMAND_LIMIT,
+  RETRY_FOR_LOOKUP_LIMIT,
+  RETRY_FOR_OVERLOAD,
   RUN_WITH_MODEL,
   RUN_ON_ROCKSDB
 }

@@ -39,6 +39,9 @@ final class Simulation {
   /** Last digits of the seeds with logins. Users need format 5, and the model knows none. */
   private static final List<Integer> AUTHENTICATED_SEEDS = List.of(2, 4, 6);
 
+  /** The last digit of the seeds in which nothing fails, and calls have to wait. */
+  private static final int WAITING_SEEDS = 9;
+
   private static final long CATCH_UP_MICROS = 30 * VirtualTime.SECONDS;
 
   /**
@@ -64,6 +67,7 @@ final class Simulation {
     }
     Examiner examiner = new Examiner(coverage, withModel ? new SideBySide(LIMITS) : null);
     Chance chance = new Chance(seed);
+    boolean isWaiting = Math.floorMod(seed, MODEL_INTERVAL) == WAITING_SEEDS;
     world =
         new World(
             time,
@@ -71,9 +75,9 @@ final class Simulation {
             new Trace(time, traceReader),
             coverage,
             examiner,
-            Math.floorMod(seed, 2) == 0 ? 0 : UPGRADE_INDEX,
+            isWaiting || Math.floorMod(seed, 2) == 0 ? 0 : UPGRADE_INDEX,
             AUTHENTICATED_SEEDS.contains(Math.floorMod(seed, MODEL_INTERVAL)),
-            new Weather(false),
+            new Weather(isWaiting),
             planted);
     boolean onDisk = directory != null;
     if (onDisk) {
@@ -83,7 +87,10 @@ final class Simulation {
     group = new RaftGroup(world, members);
     makeNodes(members, directory);
     ClientNetwork network = new ClientNetwork(world, nodes);
-    scenario = new FaultScenario(world, group, nodes, network);
+    scenario =
+        isWaiting
+            ? new WaitingScenario(world, nodes, network, Math.floorDiv(seed, MODEL_INTERVAL))
+            : new FaultScenario(world, group, nodes, network);
   }
 
   private void makeNodes(List<RaftMember> members, Path directory) {
