@@ -13,15 +13,20 @@ import sys
 import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
+from typing import Any
 
+import grpc
 import pytest
 from conftest import StartNode
 from real_cluster import CHECKOUT, Cluster, started
+from scripted_node import ScriptedNode
 
 from rialto import Client, Role
+from rialto._connections import Connections
 from rialto._contract import trading_pb2 as trading
+from rialto._methods import EXECUTE
 
 pytestmark = pytest.mark.cluster
 
@@ -117,7 +122,15 @@ def test_the_bot_asks_again_for_a_missing_price(start_node: StartNode, tmp_path:
         bot.says("no price")
 
 
-def test_an_order_whose_outcome_is_unknown_is_placed_once(market: Cluster, tmp_path: Path) -> None:
+def test_an_order_without_a_price_and_then_without_a_reply_is_placed_once(
+    market: Cluster, tmp_path: Path, start_node: StartNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def forward_and_lose_reply(_: ScriptedNode, request: trading.ExecuteRequest, context: Any) -> None:
+        with closing(Connections(None)) as connections, connections.unproven(market.endpoints[0]) as connection:
+            EXECUTE.invoke(connection, request, PATIENCE_SECONDS, ())
+        context.abort(grpc.StatusCode.UNAVAILABLE, "Socket closed")
+
+    monkeypatch.setattr(ScriptedNode, "Execute", forward_and_lose_reply)
     leave_an_order(tmp_path, "unsure", "KO")
     with Client(market.endpoints) as client:
         client.trading.deposit("unsure", 50_000_00, client_id="d-1")
@@ -125,9 +138,13 @@ def test_an_order_whose_outcome_is_unknown_is_placed_once(market: Cluster, tmp_p
         market.run("pause", "quote-proxy")
         try:
             with running(market.endpoints, tmp_path, "unsure", "KO") as bot:
-                bot.says("trying again: UNKNOWN_OUTCOME")
+                bot.says("trying again: QUOTE_UNAVAILABLE")
         finally:
             market.run("resume", "quote-proxy")
+        with running([start_node().endpoint], tmp_path, "unsure", "KO") as bot:
+            bot.says("trying again: UNKNOWN_OUTCOME")
+            while not positions(client, "unsure"):
+                bot.says("trying again: UNKNOWN_OUTCOME")
         with running(market.endpoints, tmp_path, "unsure", "KO") as bot:
             bot.says("is filled: buy 7 KO")
             bot.says("holds 7, ")
