@@ -192,6 +192,13 @@ def lookups_limit(stage: Stage) -> None:
 
 
 @scenario
+def lifted_limit(stage: Stage) -> None:
+    bucket = Bucket(stage.clock, "1 quote lookup a minute", 60, burst=1)
+    stage.node.judge = lambda _: Verdict(0, bucket.take() if stage.clock.now < 15 else None)
+    stage.begin(10)
+
+
+@scenario
 def overload(stage: Stage) -> None:
     stage.node.judge = lambda _: Verdict(0, OVERLOADED if stage.clock.now < 20 else None)
     stage.begin()

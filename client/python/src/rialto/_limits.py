@@ -33,6 +33,8 @@ RESERVE_SECONDS_MAX = 5.0
 """Before its deadline, a refused call is not sent again, so that it does not end as unknown. At most a quarter."""
 LET_THROUGH_SECONDS = 0.5
 """Under a rate limit, a call that has not been refused for so long no longer holds up those behind it."""
+LIMIT_PAUSE_SECONDS_MAX = 10.0
+"""Under a rate limit, one call tries at least this often, since the limit may have been raised."""
 SHUNNED_SECONDS = 0.5
 """How long a node is not believed to lead after it could not be reached."""
 FAILURE_SECONDS = 3.0

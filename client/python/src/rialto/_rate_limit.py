@@ -61,7 +61,8 @@ class RateLimit:
         if self.is_named_by(reply):
             with self._lock:
                 self.refusal = reply
-                self._not_before = time.monotonic() + (reply.retry_after_millis / 1000 or _limits.PAUSE_SECONDS_MAX)
+                asked = reply.retry_after_millis / 1000 or _limits.PAUSE_SECONDS_MAX
+                self._not_before = time.monotonic() + min(asked, _limits.LIMIT_PAUSE_SECONDS_MAX)
                 self._allowance = 1
                 self._has_let_through = False
                 self._trying.clear()

@@ -252,7 +252,7 @@ final class RetryingCall<Q, R> {
       throttled =
           new ThrottledCall(
               wires,
-              CallKind.of(method, asked, wires.isGateway()).name(),
+              ((ExecuteRequest) asked).getCommand().getCall().getType(),
               order,
               () -> millisToBegin(true) <= 0 || millisLeft() <= Throttle.TICK_MILLIS,
               this::attempt,

@@ -22,6 +22,9 @@ final class Throttle {
   /** If no call has passed or been refused for so long, the admitted ones are slow: more go. */
   private static final long STALL_MILLIS = 500;
 
+  /** One call tries at least this often, since the limit may have been raised. */
+  private static final long PAUSE_MILLIS_MAX = 10_000;
+
   /** More than a client sends at once. */
   private static final int PERMITS_MAX = 4_096;
 
@@ -69,7 +72,7 @@ final class Throttle {
     wires
         .loop()
         .after(
-            wires.pace().jittered(Math.max(1, note.retryAfterMillis())),
+            Math.min(PAUSE_MILLIS_MAX, wires.pace().jittered(Math.max(1, note.retryAfterMillis()))),
             () -> {
               if (pause == round) {
                 isPaused = false;

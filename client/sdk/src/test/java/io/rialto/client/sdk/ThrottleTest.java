@@ -5,6 +5,7 @@ import static io.rialto.client.sdk.CommandResult.Kind.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Command;
@@ -19,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls without a session under a tier's rate limits. */
 class ThrottleTest {
@@ -102,16 +105,21 @@ class ThrottleTest {
     assertThat(clock.elapsed()).isLessThan(Duration.ofMillis(2_200));
   }
 
-  @Test
-  void aCancelDoesNotWaitBehindTheOrders() {
-    var orders = send(ORDER, 100);
-    serve(10, orders.get(5)::isDone);
+  static List<Command> ordersAndTransfers() {
+    return List.of(ORDER, Commands.call("alice", MakeTransferRequest.getDefaultInstance()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("ordersAndTransfers")
+  void aCancelDoesNotWaitBehindAllOtherCalls(Command other) {
+    var others = send(other, 100);
+    serve(10, others.get(5)::isDone);
 
     var cancel = client.requestIdempotent(CANCEL);
     serve(10, cancel::isDone);
 
     assertThat(cancel.join().kind()).isEqualTo(DONE);
-    assertThat(orders.get(8)).isNotDone();
+    assertThat(others.get(8)).isNotDone();
   }
 
   @Test

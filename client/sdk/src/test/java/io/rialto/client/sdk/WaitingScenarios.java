@@ -43,6 +43,7 @@ final class WaitingScenarios {
           Map.entry("limit-and-slow-prices", WaitingScenarios::limitAndSlowPrices),
           Map.entry("limit-until-deadline", WaitingScenarios::limitUntilDeadline),
           Map.entry("lookups-limit", WaitingScenarios::lookupsLimit),
+          Map.entry("lifted-limit", WaitingScenarios::liftedLimit),
           Map.entry("overload", stage -> stage.overloadUntil(20_000)),
           Map.entry("lasting-overload", stage -> stage.overloadUntil(Long.MAX_VALUE)),
           Map.entry("refused-after-loss", WaitingScenarios::refusedAfterLoss),
@@ -214,6 +215,12 @@ final class WaitingScenarios {
     assertOvertakes(
         send(Commands.call(USER, MakeTransferRequest.newBuilder().setClientId("t").build())));
     assertOvertakes(cancel());
+  }
+
+  private void liftedLimit() {
+    Bucket bucket = new Bucket("1 quote lookup a minute", 60_000, 1);
+    node.judge = attempt -> new Verdict(0, node.nowMillis() < 15_000 ? bucket.take() : null);
+    begin(10, DEADLINE);
   }
 
   private void overloadUntil(long endMillis) {
