@@ -73,21 +73,35 @@ final class EntryAssembly implements InputContext {
               "an operation of %d bytes is over the limit of %d"
                   .formatted(operation.bytes(), EntryBuilder.OPERATION_BYTES_MAX));
       surroundings.sendBack(List.of(operation), refusal, refusal);
-    } else if (operation.sentMillis() != 0 && lanes.awaitsInput(operation.laneName())) {
-      addIfTimely(operation, logTimeAt(stampMillis()));
+    } else if (lanes.awaitsInput(operation.laneName())) {
+      addBehindInput(operation, logTimeAt(stampMillis()));
     } else {
       lanes.add(operation);
     }
   }
 
-  /** Behind a wait for input, a sender whose clock is off would never learn of that. */
-  private void addIfTimely(Waiting request, long logTime) {
-    if (request.isUntimely(logTime)) {
-      Refusal refusal = Refusal.untimely(request.sentMillis(), logTime);
-      surroundings.sendBack(List.of(request), refusal, refusal);
-    } else {
-      lanes.add(request);
+  /**
+   * Behind a wait for input, a sender whose clock is off would never learn of that, and one whose
+   * reply was lost would wait for the rest of its basket.
+   */
+  private void addBehindInput(Waiting operation, long logTime) {
+    if (operation.isUntimely(logTime)) {
+      Refusal refusal = Refusal.untimely(operation.sentMillis(), logTime);
+      surroundings.sendBack(List.of(operation), refusal, refusal);
+      return;
     }
+    try (StateView view = machine.briefView()) {
+      lanes.add(isRepeat(view, operation) ? operation.asLookupIn(NO_USER) : operation);
+    }
+  }
+
+  /** In a session, a new sequence waits for its predecessor, whatever its command repeats. */
+  private boolean isRepeat(StateReader state, Waiting operation) {
+    return isAnswered(state, operation)
+        || (operation.session() == 0
+            && operation.command() != null
+            && !operation.isLookup()
+            && input.isRepeat(operation.command(), state));
   }
 
   /** This node leads. A snapshot may have skipped a rewind of log time. */
@@ -252,7 +266,7 @@ final class EntryAssembly implements InputContext {
     List<Waiting> refused = new ArrayList<>();
     try (StateView view = machine.briefView()) {
       for (Waiting each : taken) {
-        if (isAnswered(view, each)) {
+        if (isRepeat(view, each)) {
           lanes.add(each.asLookupIn(NO_USER));
         } else {
           refused.add(each);

@@ -36,6 +36,11 @@ public interface ExternalInput {
     return false;
   }
 
+  /** Whether the state machine has an id of the command's own already, such as a client id. */
+  default boolean isRepeat(Command command, StateReader state) {
+    return false;
+  }
+
   /** Counts a fetch against the caller's quota; returns why the caller must wait, or null. */
   default Refusal charge(String key, Waiting operation) {
     return null;

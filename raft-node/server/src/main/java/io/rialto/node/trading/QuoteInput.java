@@ -189,6 +189,13 @@ public final class QuoteInput implements ExternalInput {
         : PriceNeed.mayBeDone(state, command, logTime);
   }
 
+  @Override
+  public boolean isRepeat(Command command, StateReader state) {
+    return command.hasCall()
+        && TypedCalls.declaration(machine, command.getCall())
+            .isIdTaken(command.getCall().getBody(), command.getUser(), state);
+  }
+
   /**
    * A price that is being fetched anyway is free. A lookup outlives a command that is sent back, so
    * without a bound one user's short deadlines could fill the desk.

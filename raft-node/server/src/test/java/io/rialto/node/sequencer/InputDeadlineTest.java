@@ -6,9 +6,12 @@ import static io.rialto.node.sequencer.SteppedLeader.inSession;
 import static io.rialto.node.sequencer.SteppedLeader.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.client.sdk.Commands;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -87,6 +90,30 @@ class InputDeadlineTest {
     assertThat(leader.machine.log().subList(entries, entries + 1))
         .flatMap(entry -> entry.getOperationsList())
         .containsExactly(repeat.operation());
+  }
+
+  @Test
+  void theRepeatOfAnOrderOrATransferDoesNotWaitForTheRestOfTheBasket() {
+    Command order = SteppedLeader.order("alice", "first", "ABC");
+    Command deposit =
+        Commands.call(
+            "alice",
+            MakeTransferRequest.newBuilder()
+                .setClientId("d")
+                .setType("deposit")
+                .setAmountCents(1)
+                .build());
+    long session = leader.openSession();
+    leader.send(order, deposit, SteppedLeader.order("alice", "second", "XYZ"));
+    leader.answer("ABC");
+    int entries = leader.machine.log().size();
+
+    List<Waiting> repeats = leader.send(order, deposit);
+    leader.send(inSession(session, 1, order));
+
+    assertThat(leader.machine.log().subList(entries, leader.machine.log().size()))
+        .flatMap(entry -> entry.getOperationsList())
+        .containsExactly(repeats.get(0).operation(), repeats.get(1).operation());
   }
 
   @Test

@@ -34,11 +34,14 @@ record FailedCall(String problem, boolean isTimeout, String forTrader, String fo
         status.getCode() == Status.Code.DEADLINE_EXCEEDED
             && problem.equals(PriceProblems.SOURCE_ERROR);
     String description = status.getDescription() == null ? "" : status.getDescription();
+    boolean isOwnDeadline =
+        status.getCode() == Status.Code.DEADLINE_EXCEEDED
+            && said.equals(QuoteFailure.getDefaultInstance());
     return new FailedCall(
         problem,
         isTimeout,
         isTimeout ? "the price source does not answer in time" : forTrader(problem, status),
-        status.getCause() == null
+        status.getCause() == null && !isOwnDeadline
             ? status.getCode() + (description.isEmpty() ? "" : ": " + description)
             : ProxyLink.whyUnreached(status));
   }

@@ -51,6 +51,11 @@ sealed interface CallRule<Q extends Message> {
       return true;
     }
 
+    /** Whether an earlier call has taken its client id, so that it changes nothing. */
+    default boolean isIdTaken(Q request, String user, StateReader state) {
+      return false;
+    }
+
     /** Whether it may add an open order, for which the leader needs room in its heap. */
     default boolean mayAddOrder(Q request, String user, StateReader state) {
       return false;

@@ -123,6 +123,10 @@ public final class DeclaredCall<Q extends Message> {
     return command().isWorthAQuote(request(body), user, state);
   }
 
+  public boolean isIdTaken(ByteString body, String user, StateReader state) {
+    return command().isIdTaken(request(body), user, state);
+  }
+
   public boolean mayAddOrder(ByteString body, String user, StateReader state) {
     return command().mayAddOrder(request(body), user, state);
   }

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
@@ -53,6 +54,11 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
               return withTerms(first.toBuilder(), request).build().equals(first);
             })
         .or(() -> call.parts().restrictions().onTransferBy(call.caller(), call.timeMillis()));
+  }
+
+  @Override
+  public boolean isIdTaken(MakeTransferRequest request, String user, StateReader state) {
+    return ReceiptFolder.ofTransfers(state, user).named(request.getClientId()).isPresent();
   }
 
   @Override

@@ -60,6 +60,11 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
   }
 
   @Override
+  public boolean isIdTaken(PlaceOrderRequest request, String user, StateReader state) {
+    return ReceiptFolder.ofOrders(state, user).named(request.getClientId()).isPresent();
+  }
+
+  @Override
   public boolean mayAddOrder(PlaceOrderRequest request, String user, StateReader state) {
     boolean mayRest =
         !request.getType().equals(Orders.MARKET) || Settings.isNextPrice(Settings.in(state));
