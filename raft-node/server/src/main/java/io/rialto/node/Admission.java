@@ -3,17 +3,21 @@ package io.rialto.node;
 import com.google.common.io.Closer;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.bootstrap.JoinRequester;
+import io.rialto.node.bootstrap.MovedStart;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.ingress.admin.MemberProtos;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Moves;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +33,8 @@ final class Admission {
   private final Path path;
   private final Membership membership;
   private final Bootstrap bootstrap;
+  private final MovedStart moved;
+  private final boolean isMoving;
   private final JoinRequester voter;
   private final ReplicaRequester replica;
 
@@ -43,6 +49,15 @@ final class Admission {
     var self = MemberProtos.of(membership.self());
     bootstrap = new Bootstrap(membership, options.without(), options.join(), transport);
     resources.register(bootstrap::close);
+    moved = new MovedStart(membership, transport, Feature.MEMBER_MOVES.firstFormat());
+    resources.register(moved::close);
+    isMoving =
+        !kind.waitsForOthers()
+            && !membership.isReadReplica()
+            && MovedStart.isDue(membership, options.moveTo(membership.nodeId()).isPresent());
+    if (isMoving) {
+      moved.begin();
+    }
     voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, transport);
     resources.register(voter::close);
     replica =
@@ -60,15 +75,57 @@ final class Admission {
     return bootstrap;
   }
 
+  MovedStart moved() {
+    return moved;
+  }
+
+  /** Whether the others must be able to ask this node who it is before Ratis starts. */
+  boolean servesBeforeRatis() {
+    return kind.isEmpty() || isMoving;
+  }
+
+  /** Ends a wait before Ratis starts. Any thread. */
+  void cancel() {
+    bootstrap.cancel();
+    moved.close();
+  }
+
   /** Blocks until Ratis may start. Returns false if the node is stopped while it waits. */
   boolean awaitSafeStart() throws IOException, InterruptedException, ForeignDirectoryException {
     if (kind.waitsForOthers() && !bootstrap.await(this::setFloor)) {
       return false;
     }
+    if (isMoving && !moved.await(otherVoters(), raft.storage().voteFloor()::raise)) {
+      return false;
+    }
+    if (kind.waitsForOthers() || membership.isReadReplica()) {
+      settleWithoutWaiting();
+    }
     if (isFirstJoin()) {
       DirectoryMark.joining(path).clear();
     }
     return true;
+  }
+
+  /** Those of the stored configuration, or of the options if there is none. */
+  private List<Member> otherVoters() throws IOException {
+    Path group = StoredReplica.group(path, membership.clusterId());
+    List<Member> stored = StoredReplica.otherVoters(group, membership);
+    boolean isSole = stored.isEmpty() && StoredReplica.hasOnlyVoter(group, membership.nodeId());
+    return stored.isEmpty() && !isSole ? membership.others() : stored;
+  }
+
+  /** An empty node has its floor by now, and a read replica needs none. */
+  private void settleWithoutWaiting() throws IOException, ForeignDirectoryException {
+    Moves moves = membership.moves();
+    Member self = membership.self();
+    Member recorded = moves.addressOf(self.id()).orElse(self);
+    if (!membership.isReadReplica() && !recorded.raft().equals(self.raft())) {
+      throw new ForeignDirectoryException(Moves.leftBehind(recorded));
+    }
+    if (moves.home().isPresent() || moves.wasDamaged() || !moves.all().isEmpty()) {
+      moves.settle(self);
+    }
   }
 
   private void setFloor(Floor floor, List<Member> voters)
@@ -97,7 +154,7 @@ final class Admission {
 
   /** Null if the node waits for nothing. Any thread. */
   String waitsFor() {
-    String own = ownReason();
+    String own = moved.isWaiting() ? moved.reason() : ownReason();
     // A node with a leader is ready, whoever else calls it.
     return membership
         .cluster()

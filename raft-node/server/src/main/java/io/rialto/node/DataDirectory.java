@@ -55,7 +55,8 @@ record DataDirectory(
               .orElseGet(
                   () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
       StartChecks.refuseIfFromBeforeARestore(membership, options);
-      Transport transport = opened.within(membership.cluster());
+      OwnAddress.resolve(path, membership, options);
+      Transport transport = opened.among(membership).within(membership.cluster());
       StartChecks.requireFreePorts(membership.self(), options);
 
       PrivateFiles.createDirectory(path);

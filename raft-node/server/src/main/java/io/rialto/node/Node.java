@@ -110,7 +110,7 @@ public final class Node implements AutoCloseable {
     raft = openRaft(config, directory);
     VoteFloor floor = raft.storage().voteFloor();
     if (kind instanceof StartKind.Rebuilding rebuilding) {
-      floor.set(rebuilding.floor());
+      floor.raise(rebuilding.floor());
     }
     if (isFirstStart) {
       floor.riskDataLossWithout(options.riskDataLossWithout());
@@ -123,6 +123,7 @@ public final class Node implements AutoCloseable {
             membership,
             directory.transport(),
             admission.bootstrap(),
+            admission.moved(),
             admission::waitsFor,
             this::currentHealth,
             new HostReader(directory.path()));
@@ -189,8 +190,8 @@ public final class Node implements AutoCloseable {
       return;
     }
     try {
-      if (kind.isEmpty()) {
-        // Empty nodes ask each other on this port whether the cluster is new.
+      if (admission.servesBeforeRatis()) {
+        // On this port, empty nodes ask whether the cluster is new, and a leader who has moved.
         serveClients();
       }
       if (!admission.awaitSafeStart()) {
@@ -219,7 +220,7 @@ public final class Node implements AutoCloseable {
     diskGuard.start();
     scrubber.start();
     status.scrubsWith(scrubber);
-    if (!kind.isEmpty()) {
+    if (!admission.servesBeforeRatis()) {
       serveClients();
     }
     backupMarks.start();
@@ -241,7 +242,7 @@ public final class Node implements AutoCloseable {
    */
   @Override
   public void close() {
-    admission.bootstrap().cancel();
+    admission.cancel();
     synchronized (this) {
       if (!isClosed) {
         isClosed = true;
@@ -266,6 +267,7 @@ public final class Node implements AutoCloseable {
     HangingRuleWatch watch = new HangingRuleWatch(raft.machine().blueprint(), failStop);
     try (watch) {
       admission.bootstrap().close();
+      admission.moved().close();
       scrubber.close();
       backupMarks.close();
       LeadershipTransfer.beforeStop(raft, ingress, membership.otherIds());

@@ -72,6 +72,8 @@ public final class NodeCluster implements AutoCloseable {
   private final List<Member> members;
   private final List<String> options = new ArrayList<>();
   private final Map<String, Running> nodes = new ConcurrentHashMap<>();
+  private final Map<String, Member> moved = new ConcurrentHashMap<>();
+  private final Map<String, String> moveOptions = new ConcurrentHashMap<>();
   private UnaryOperator<String> edit = UnaryOperator.identity();
   private UnaryOperator<StoreOptions> store = UnaryOperator.identity();
   private String clusterId = "test";
@@ -115,6 +117,19 @@ public final class NodeCluster implements AutoCloseable {
   /** Rewrites each option of every later start. */
   void editOptions(UnaryOperator<String> next) {
     edit = next;
+  }
+
+  /** Gives the node new addresses, at which its later starts run with {@code --move-to}. */
+  Member moveTo(String id) {
+    Member target = new Member(id, address(), address());
+    moved.put(id, target);
+    moveOptions.put(id, "--move-to=" + target.addresses());
+    return target;
+  }
+
+  /** Its later starts have the first command line again. */
+  void forgetMoveOption(String id) {
+    moveOptions.remove(id);
   }
 
   /** From every later start on, each flush and each compaction begins a new MANIFEST. */
@@ -202,7 +217,9 @@ public final class NodeCluster implements AutoCloseable {
             "--bootstrap",
             "--disk-free-percent-min=0");
     return config(
-        Stream.concat(own, options.stream()).map(edit),
+        Stream.of(own, options.stream(), Stream.ofNullable(moveOptions.get(id)))
+            .flatMap(arguments -> arguments)
+            .map(edit),
         machine,
         new NodeHooks(
             entry -> {
@@ -246,9 +263,9 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   public String endpoint(String id) {
-    return members.stream()
+    return Stream.concat(moved.values().stream(), members.stream())
         .filter(member -> member.id().equals(id))
-        .findAny()
+        .findFirst()
         .orElseThrow()
         .service()
         .toString();

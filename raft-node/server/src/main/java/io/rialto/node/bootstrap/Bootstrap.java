@@ -120,6 +120,7 @@ public final class Bootstrap implements AutoCloseable {
     }
     List<String> holders = new ArrayList<>(survey.members(Disk.HOLDS_DATA));
     holders.removeIf(incarnations::isStranger);
+    peers.learnMoves(holders.stream().map(statuses::get).toList());
     Optional<OtherVoter> only = OtherVoter.among(of(holders, statuses), nodeId);
     reason =
         only.flatMap(OtherVoter::objection)
@@ -188,15 +189,20 @@ public final class Bootstrap implements AutoCloseable {
 
   private void look(BooleanSupplier hasDataAndNoLeader) {
     try {
-      MemberSurvey survey =
-          hasDataAndNoLeader.getAsBoolean() ? survey(peers.statuses(), Disk.HOLDS_DATA) : null;
+      MemberSurvey survey = null;
+      if (hasDataAndNoLeader.getAsBoolean()) {
+        Map<String, Optional<NodeStatus>> statuses = peers.statuses();
+        // No leader tells a process that its member has moved on without it.
+        peers.learnMoves(statuses.values());
+        survey = survey(statuses, Disk.HOLDS_DATA);
+      }
       boolean isMissingOthers =
           survey != null && !survey.members(Disk.BLANK).isEmpty() && !survey.canElectALeader();
       reason = isMissingOthers ? survey.advice() : null;
       log();
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       // Thrown on, it would end all further looks.
       LOG.warn("the others could not be asked what they hold", e);
     }

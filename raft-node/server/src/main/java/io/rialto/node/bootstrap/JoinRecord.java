@@ -172,8 +172,7 @@ public record JoinRecord(
   }
 
   public static Member member(io.rialto.proto.cluster.Member told) {
-    return new Member(
-        told.getNodeId(), Address.parse(told.getRaftEndpoint()), Address.parse(told.getEndpoint()));
+    return Member.of(told);
   }
 
   private static String free(String id, List<String> taken) {

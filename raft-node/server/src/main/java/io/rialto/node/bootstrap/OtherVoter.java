@@ -63,6 +63,9 @@ record OtherVoter(String nodeId, NodeStatus status) {
   Optional<String> objection() {
     String other = status.getNodeId();
     LogTail tail = status.getLogTail();
+    if (status.getMoving()) {
+      return Optional.of(other + " waits at a new address: see its status");
+    }
     if (!status.hasLogTail()) {
       return Optional.of(
           "%s runs a version that does not say where its log ends. Restart %s with this node's version, on the same data directory"

@@ -11,6 +11,8 @@ import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
+import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,22 +34,23 @@ final class PeerStatusClient implements AutoCloseable {
   private final Membership membership;
   private final PeerClient peers;
   private final AddressWarnings addresses;
-  private final Map<String, ManagedChannel> channels = new HashMap<>();
+  private final Map<String, Member> known = new HashMap<>();
 
   PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
     this.peers = new PeerClient(transport);
     addresses = new AddressWarnings(membership);
     for (Member other : membership.others()) {
-      channels.put(other.id(), peers.channel(other));
+      known.put(other.id(), other);
     }
   }
 
   /** By id; empty for those that do not answer. */
   Map<String, Optional<NodeStatus>> statuses() throws InterruptedException {
     Map<String, ListenableFuture<NodeStatus>> asked = new HashMap<>();
-    channels.forEach(
-        (id, channel) -> {
+    known.forEach(
+        (id, member) -> {
+          ManagedChannel channel = channel(member);
           // One that was not there a moment ago may be there now.
           channel.resetConnectBackoff();
           asked.put(
@@ -65,6 +68,21 @@ final class PeerStatusClient implements AutoCloseable {
       statuses.put(member.getKey(), status);
     }
     return statuses;
+  }
+
+  private ManagedChannel channel(Member member) {
+    return peers.channel(membership.locate(member));
+  }
+
+  /** Stores the moves that these nodes know of, as far as they are of this cluster. */
+  void learnMoves(Collection<Optional<NodeStatus>> statuses) throws IOException {
+    membership
+        .moves()
+        .learn(
+            statuses.stream()
+                .flatMap(Optional::stream)
+                .flatMap(status -> status.getMovesList().stream())
+                .toList());
   }
 
   private static Optional<NodeStatus> answer(String id, ListenableFuture<NodeStatus> asked)
@@ -98,7 +116,8 @@ final class PeerStatusClient implements AutoCloseable {
         .max(Comparator.comparingLong(NodeStatus::getTerm))
         .flatMap(
             follower ->
-                Optional.ofNullable(channels.get(follower.getLeaderId()))
+                Optional.ofNullable(known.get(follower.getLeaderId()))
+                    .<Channel>map(this::channel)
                     .or(() -> LeaderQuestions.leader(follower).map(this::connect)));
   }
 
@@ -122,7 +141,7 @@ final class PeerStatusClient implements AutoCloseable {
   private void add(Member voter) {
     if (!voter.id().equals(membership.nodeId()) && !membership.has(voter.id())) {
       membership.become(Stream.concat(membership.members().stream(), Stream.of(voter)).toList());
-      channels.put(voter.id(), peers.channel(voter));
+      known.put(voter.id(), voter);
     }
   }
 

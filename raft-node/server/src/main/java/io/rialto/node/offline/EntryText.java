@@ -6,6 +6,7 @@ import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.ops.Member;
 import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
@@ -88,6 +89,9 @@ public record EntryText(Optional<Contract> contract) {
       if (entry.hasLife()) {
         parts.add("cluster incarnation " + entry.getLife().getId() + " begins");
       }
+      entry.getMovesList().stream()
+          .map(move -> Member.of(move.getMember()))
+          .forEach(moved -> parts.add(moved.id() + " moves to " + moved.addresses()));
       entry
           .getQuotesList()
           .forEach(q -> parts.add("quote " + q.getSymbol() + " " + dollars(q.getPriceCents())));

@@ -25,6 +25,7 @@ public enum DataFile {
   JOINED("joined.properties", FIXED),
   QUOTE_KEYS("quote-keys"),
   ADMISSION("admission", FIXED),
+  ADDRESSES("addresses"),
 
   LIVE("live", SET_ASIDE),
   LIVE_POINTER("live/<group>/LIVE"),

@@ -62,6 +62,9 @@ public final class Limits {
   /** Nodes whose announced vote floor is remembered. Every Raft request carries them all. */
   public static final int KNOWN_FLOORS_MAX = 32;
 
+  /** Ids with a recorded move, former members included. Every Raft request carries them. */
+  public static final int MOVED_MEMBERS_MAX = 128;
+
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 

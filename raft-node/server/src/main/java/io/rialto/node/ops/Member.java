@@ -109,6 +109,24 @@ public record Member(String id, Address raft, Address service) {
     }
   }
 
+  public static Member of(io.rialto.proto.cluster.Member told) {
+    return new Member(
+        told.getNodeId(), Address.parse(told.getRaftEndpoint()), Address.parse(told.getEndpoint()));
+  }
+
+  public io.rialto.proto.cluster.Member toProto() {
+    return io.rialto.proto.cluster.Member.newBuilder()
+        .setNodeId(id)
+        .setRaftEndpoint(raft.toString())
+        .setEndpoint(service.toString())
+        .build();
+  }
+
+  /** As options have them: RAFTHOST:PORT/HOST:PORT. */
+  public String addresses() {
+    return raft + "/" + service;
+  }
+
   boolean isOnThisMachine() {
     return raft.isLoopback() && service.isLoopback();
   }
@@ -150,6 +168,24 @@ public record Member(String id, Address raft, Address service) {
       }
     }
     return List.copyOf(members);
+  }
+
+  /**
+   * Reads one member's {@code RAFTHOST:PORT/HOST:PORT}, at which others are to reach it.
+   *
+   * @throws IllegalArgumentException naming what is wrong
+   */
+  public static Member parseReachable(String id, String addresses) {
+    if (!addresses.matches("[^,/=]+/[^,/=]+")) {
+      throw new IllegalArgumentException("'" + addresses + "' is not RAFTHOST:PORT/HOST:PORT");
+    }
+    Member member = parseAll(id + "=" + addresses).get(0);
+    if (member.raft.isEveryAddress() || member.service.isEveryAddress()) {
+      throw new IllegalArgumentException("no other host can reach a wildcard address");
+    }
+    member.raft.requireReachable();
+    member.service.requireReachable();
+    return member;
   }
 
   private static void requireOwnPorts(Member member, List<Member> before) {

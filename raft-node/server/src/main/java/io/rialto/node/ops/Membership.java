@@ -18,7 +18,8 @@ public final class Membership {
 
   private final String clusterId;
   private final OwnCluster cluster;
-  private final Member self;
+  private final Moves moves;
+  private volatile Member self;
   private final List<Member> configured;
   private final boolean isNewcomer;
   private final boolean isReadReplica;
@@ -57,7 +58,9 @@ public final class Membership {
     this.isNewcomer = isNewcomer;
     this.isReadReplica = isReadReplica;
     configured = isNewcomer ? List.of() : List.copyOf(members);
+    moves = new Moves(clusterId, cluster);
     become(members);
+    moves.onChange(this::relocate);
   }
 
   /**
@@ -79,7 +82,8 @@ public final class Membership {
   }
 
   /** Takes over what the log says. */
-  public void become(List<Member> now) {
+  public synchronized void become(List<Member> logged) {
+    List<Member> now = locate(logged);
     Map<String, String> services =
         now.stream().collect(Collectors.toMap(Member::id, member -> member.service().toString()));
     // First, so that the check before an upgrade finds every member that it has seen here.
@@ -89,8 +93,36 @@ public final class Membership {
     endpoints.keySet().retainAll(services.keySet());
   }
 
+  /** The recorded moves, which all addresses here follow. */
+  public Moves moves() {
+    return moves;
+  }
+
+  /** The member at the addresses of its recorded move, if it has one. */
+  public Member locate(Member member) {
+    return member.id().equals(nodeId()) ? self : moves.addressOf(member.id()).orElse(member);
+  }
+
+  private List<Member> locate(List<Member> all) {
+    return all.stream().map(this::locate).toList();
+  }
+
+  /** Gives this node other addresses than its options have. Comes before any port opens. */
+  public void startAt(Member moved) {
+    self = moved;
+    relocate();
+  }
+
+  /** The id of a member that has moved stays taken, since its move would apply to a newcomer. */
+  private synchronized void relocate() {
+    moves.all().forEach(move -> meet(Member.of(move.getMember())));
+    met.replaceAll((id, known) -> locate(known));
+    become(members);
+    setReadReplicas(readReplicas);
+  }
+
   /** Takes over who, by the log, is sent entries and has no vote yet. */
-  public void setListeners(List<Member> now) {
+  public synchronized void setListeners(List<Member> now) {
     listeners = List.copyOf(now);
     now.forEach(this::meet);
   }
@@ -101,7 +133,8 @@ public final class Membership {
   }
 
   /** Takes over the read replicas from the log. */
-  public void setReadReplicas(List<Member> now) {
+  public synchronized void setReadReplicas(List<Member> logged) {
+    List<Member> now = locate(logged);
     readReplicas = now.stream().sorted(Comparator.comparing(Member::id)).toList();
     now.forEach(this::meet);
   }

@@ -73,6 +73,21 @@ public final class NodeOptions {
   private String address;
 
   @Option(
+      names = "--move-to",
+      paramLabel = "RAFTHOST:PORT/HOST:PORT",
+      description =
+          "Start with this node's data at new Raft and client addresses. A voter waits there"
+              + " until ./rialto cluster move --keep-data has recorded them.")
+  private String moveTo;
+
+  @Option(
+      names = "--override-moves",
+      description =
+          "Let --members win over recorded moves, to renumber a cluster that has no quorum. Give"
+              + " it to all voters, for one start.")
+  private boolean overridesMoves;
+
+  @Option(
       names = "--cluster-id",
       defaultValue = "rialto",
       paramLabel = "NAME",
@@ -251,6 +266,10 @@ public final class NodeOptions {
       }
       join.forEach(endpoint -> named("--join", () -> Member.Address.parse(endpoint)));
     }
+    if (overridesMoves && (members == null || moveTo != null)) {
+      throw new IllegalArgumentException("--override-moves needs --members, and no --move-to");
+    }
+    moveTo("n");
     if (isReadReplica && join.isEmpty()) {
       throw new IllegalArgumentException("--read-replica needs --join");
     }
@@ -302,6 +321,16 @@ public final class NodeOptions {
    */
   public String address() {
     return address;
+  }
+
+  /** The node with this id at the addresses of {@code --move-to}, if that is given. */
+  public Optional<Member> moveTo(String id) {
+    return Optional.ofNullable(moveTo)
+        .map(text -> named("--move-to", () -> Member.parseReachable(id, text)));
+  }
+
+  public boolean overridesMoves() {
+    return overridesMoves;
   }
 
   public Path dataDirectory() {
@@ -400,6 +429,9 @@ public final class NodeOptions {
   }
 
   private boolean isOnThisMachine() {
+    if (!moveTo("n").map(Member::isOnThisMachine).orElse(true)) {
+      return false;
+    }
     return join.isEmpty()
         ? members().stream().allMatch(Member::isOnThisMachine)
         : join.stream().map(Member.Address::parse).allMatch(Member.Address::isLoopback);

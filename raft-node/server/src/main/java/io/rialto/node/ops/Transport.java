@@ -62,6 +62,15 @@ public final class Transport {
     return new Transport(certificates, false);
   }
 
+  /** The same for a node whose members may have moved to other hosts than its options name. */
+  public Transport among(Membership membership) {
+    boolean staysOnThisMachine =
+        staysHere
+            && membership.moves().all().stream()
+                .allMatch(move -> Member.of(move.getMember()).isOnThisMachine());
+    return new Transport(certificates, staysOnThisMachine, outbound, inbound);
+  }
+
   /** The same for a node of this cluster, which refuses the calls of other clusters' nodes. */
   public Transport within(OwnCluster cluster) {
     IncarnationHeader header = new IncarnationHeader(cluster);

@@ -1,6 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.ops.DamageRecord;
+import io.rialto.node.ops.Moves;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.backup.RetainedLog;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A node's files, for the code that verifies and repairs them. Any thread. */
 public final class NodeStorage {
@@ -26,6 +28,7 @@ public final class NodeStorage {
   private final LiveDirectory live;
   private final RaftSafety safety;
   private final FloorGossip floors;
+  private final Moves moves;
   private final DamageRecord damage;
   private final SnapshotScheduler snapshotScheduler;
   private final DivisionSource division;
@@ -35,6 +38,7 @@ public final class NodeStorage {
       LiveDirectory live,
       RaftSafety safety,
       FloorGossip floors,
+      Moves moves,
       DamageRecord damage,
       SnapshotScheduler snapshotScheduler,
       DivisionSource division) {
@@ -42,6 +46,7 @@ public final class NodeStorage {
     this.live = live;
     this.safety = safety;
     this.floors = floors;
+    this.moves = moves;
     this.damage = damage;
     this.snapshotScheduler = snapshotScheduler;
     this.division = division;
@@ -101,10 +106,12 @@ public final class NodeStorage {
     return host.settledState();
   }
 
-  /** The term and the vote, the members, and the announced floors. */
+  /** The term and the vote, the members, the announced floors, and the moves. */
   public List<KnownFile> raftMetadata() {
-    return List.of(
-        safety.context().vote().file(), safety.context().configuration().file(), floors.file());
+    Stream<KnownFile> ofRatis =
+        Stream.of(
+            safety.context().vote().file(), safety.context().configuration().file(), floors.file());
+    return Stream.concat(ofRatis, moves.file().stream()).toList();
   }
 
   /** Writes the record of the log's end again if its file has vanished. */

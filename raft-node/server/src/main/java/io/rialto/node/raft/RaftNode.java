@@ -9,6 +9,7 @@ import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Problems;
@@ -25,6 +26,7 @@ import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.raft.membership.ReplicaChanges;
 import io.rialto.node.raft.ratis.IncarnationCheck;
 import io.rialto.node.raft.ratis.LearnerMode;
+import io.rialto.node.raft.ratis.MoveGossip;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.PeerMonitor;
 import io.rialto.node.raft.ratis.RaftPort;
@@ -83,6 +85,7 @@ public final class RaftNode implements AutoCloseable {
   private final FitnessMonitor fitness;
   private final MachineHost host;
   private final RaftSafety safety;
+  private final MoveGossip moves;
   private final Optional<TakeoverGate> gate;
   private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
@@ -96,6 +99,7 @@ public final class RaftNode implements AutoCloseable {
   private final ScheduledExecutorService events = Schedulers.daemon("raft-events");
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile boolean isStarted;
+  private volatile boolean isWatched;
 
   /**
    * Prepares the node; {@link #start} lets it take part.
@@ -181,6 +185,7 @@ public final class RaftNode implements AutoCloseable {
             this::division,
             incarnations::mayBeLeftOver,
             failStop);
+    moves = new MoveGossip(membership, failStop);
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(self, groupId);
     peers = new PeerMonitor(member, membership, parameters);
     connections =
@@ -189,6 +194,7 @@ public final class RaftNode implements AutoCloseable {
             member,
             safety,
             floors,
+            moves,
             incarnations,
             earlyElection.lines(),
             this::isFollower);
@@ -202,7 +208,7 @@ public final class RaftNode implements AutoCloseable {
             // Forming a directory anew is decided by the node's identity, not by the engine.
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    PeerAddresses.checkReplies(server, floors, incarnations);
+    PeerAddresses.checkReplies(server, moves, floors, incarnations);
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
     replicas = new ReplicaChanges(server, groupId, orders, membership, members);
@@ -228,7 +234,14 @@ public final class RaftNode implements AutoCloseable {
     monitor = new RaftMonitor(this::division, host, catchUp, safety, problems);
     files =
         new NodeStorage(
-            host, liveDirectory, safety, floors, damage, snapshotScheduler, this::division);
+            host,
+            liveDirectory,
+            safety,
+            floors,
+            membership.moves(),
+            damage,
+            snapshotScheduler,
+            this::division);
     machine =
         new RatisMachine(
             this::division,
@@ -244,12 +257,13 @@ public final class RaftNode implements AutoCloseable {
 
   public void start() throws IOException {
     isStarted = true;
+    moves.start(this::watchSoon);
     server.start();
     logReplay();
     ThreadSwitches.shorten(division());
     catchUp.start(division());
     Configuration.read(division().getRaftConf(), membership);
-    PeerAddresses.refresh(division(), group);
+    PeerAddresses.refresh(division(), group, moves);
     PeerAddresses.reserveIds(division(), membership);
     new LearnerMode(division(), membership, events).start(safety.votes().isRefilling());
     safety.start(division());
@@ -258,6 +272,7 @@ public final class RaftNode implements AutoCloseable {
     earlyElection.start(server);
     fitness.start(division());
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+    isWatched = true;
     snapshotScheduler.start();
   }
 
@@ -325,7 +340,7 @@ public final class RaftNode implements AutoCloseable {
       if (!monitor.isClosing() && !info.isAlive()) {
         host.ratisShutdown().halt("Ratis is " + info.getLifeCycleState());
       }
-      PeerAddresses.refresh(division(), group);
+      PeerAddresses.refresh(division(), group, moves);
       safety.checkConfiguration(division());
       silentPeers.look(info);
       peers.refresh(server);
@@ -367,6 +382,21 @@ public final class RaftNode implements AutoCloseable {
     } catch (RejectedExecutionException e) {
       LOG.debug("a change of leadership is ignored because the node is stopping", e);
     }
+  }
+
+  private void watchSoon() {
+    try {
+      if (isWatched) {
+        events.execute(this::watch);
+      }
+    } catch (RejectedExecutionException e) {
+      LOG.debug("a move is not followed because the node is stopping", e);
+    }
+  }
+
+  /** A member's addresses in the Raft configuration, which no move changes. */
+  public Optional<Member> loggedAddresses(String id) throws IOException {
+    return Configuration.member(division().getRaftConf(), id);
   }
 
   private boolean isFollower() {

@@ -14,6 +14,7 @@ import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.ReserveRepairReply;
 import io.rialto.proto.cluster.ReserveRepairRequest;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,9 +162,18 @@ final class RebuildGate {
       if (status.isPresent() && PeerClient.isFrom(status.get(), membership.cluster(), id)) {
         statuses.add(status.get());
         meet(voters(status.get()));
+        learnMoves(status.get());
       }
     }
     return new RebuildRule(membership.nodeId(), statuses);
+  }
+
+  private void learnMoves(NodeStatus status) {
+    try {
+      membership.moves().learn(status.getMovesList());
+    } catch (IOException e) {
+      LOG.warn("the members' addresses cannot be stored", e);
+    }
   }
 
   private static List<Member> voters(NodeStatus status) {
@@ -180,7 +190,7 @@ final class RebuildGate {
   }
 
   private ManagedChannel channel(String id) {
-    ManagedChannel channel = peers.channel(known.get(id));
+    ManagedChannel channel = peers.channel(membership.locate(known.get(id)));
     channel.resetConnectBackoff();
     return channel;
   }

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.cluster.MemberMove;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
@@ -152,6 +153,11 @@ public final class EntryBuilder {
   void add(HashReport report) {
     bytes += report.getSerializedSize();
     entry.addHashReports(report);
+  }
+
+  void add(MemberMove move) {
+    bytes += move.getSerializedSize();
+    entry.addMoves(move);
   }
 
   /** Puts reports from earlier entries in front of the new ones, which may replace them. */

@@ -10,6 +10,7 @@ import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.MemberMove;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.log.HashReport;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public final class Sequencer implements AutoCloseable {
   private List<CompletableFuture<Void>> barriers = new ArrayList<>();
 
   private final List<HashReport> hashReports = new ArrayList<>();
+  private final List<MemberMove> moves = new ArrayList<>();
 
   private volatile Supplier<String> gate = () -> null;
   private volatile boolean leading;
@@ -202,6 +204,15 @@ public final class Sequencer implements AutoCloseable {
           }
         });
     return upgraded;
+  }
+
+  /** Puts a move into the next entry, and completes like a {@link #barrier}. Any thread. */
+  public CompletableFuture<Void> log(MemberMove move) {
+    return barrierAfter(
+        () -> {
+          moves.add(move);
+          return Optional.empty();
+        });
   }
 
   /** Sets log time back to the clocks; fails with {@link RefusedException}. Any thread. */
@@ -440,6 +451,7 @@ public final class Sequencer implements AutoCloseable {
 
   private void sendBackAllWaiting() {
     hashReports.clear();
+    moves.clear();
     Refusal refusal = refusalNow();
     answers.sendBack(assembly.takeAll(), refusal, refusal);
     fail(takeBarriers(), refusal);
@@ -498,6 +510,8 @@ public final class Sequencer implements AutoCloseable {
     settings.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
+    moves.forEach(entry::add);
+    moves.clear();
     sendBackIfNewlyDisputed();
     if (entry.carriesJar()) {
       assembly.codeChanges();

@@ -83,7 +83,10 @@ public enum Feature {
   /** No price from after a closing replaces one from before it. */
   PRICES_UP_TO_THE_CLOSE(9),
   /** The final closing stores the accounts' holdings, and an administrator can correct it. */
-  RANKING_CORRECTIONS(9);
+  RANKING_CORRECTIONS(9),
+
+  /** An entry may give a member new addresses, and every node follows that. */
+  MEMBER_MOVES(10);
 
   private final int firstFormat;
 

@@ -2,10 +2,12 @@ package io.rialto.node.ingress.admin;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.metrics.Build;
 import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.bootstrap.MovedStart;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.Failures;
@@ -14,6 +16,7 @@ import io.rialto.node.ingress.peers.LeaderStability;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Health;
+import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Problem;
@@ -36,6 +39,8 @@ import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.MoveMemberReply;
+import io.rialto.proto.cluster.MoveMemberRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
@@ -77,6 +82,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final Membership membership;
   private final Transport transport;
   private final Bootstrap bootstrap;
+  private final MovedStart movedStart;
+  private final MoveCalls moves;
   private final Supplier<String> waits;
   private final Supplier<Health> health;
   private final HostReader host;
@@ -93,6 +100,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       Membership membership,
       Transport transport,
       Bootstrap bootstrap,
+      MovedStart movedStart,
       Supplier<String> waits,
       Supplier<Health> health,
       HostReader host) {
@@ -100,6 +108,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     this.membership = membership;
     this.transport = transport;
     this.bootstrap = bootstrap;
+    this.movedStart = movedStart;
+    this.moves = new MoveCalls(node, membership, transport);
     this.waits = waits;
     this.health = health;
     this.host = host;
@@ -118,6 +128,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   /** From now on, the status tells clients that wait at this node to leave. */
   public void stopping() {
     stability.stop();
+    moves.close();
   }
 
   private Optional<Problem> dispute() {
@@ -133,6 +144,12 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       if (bootstrap.isBlank()) {
         // Others wait for this answer: without it each of them would start only after this node.
         replies.onNext(self().setLifeCycle("NEW").setBlank(true).build());
+        replies.onCompleted();
+        return;
+      }
+      if (movedStart.isWaiting()) {
+        // An empty node takes a peer of term 0 for empty too, and might begin a new cluster.
+        replies.onNext(self().setLifeCycle("NEW").setMoving(true).setTerm(1).build());
         replies.onCompleted();
         return;
       }
@@ -266,6 +283,30 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 return null;
               });
     }
+  }
+
+  @Override
+  public void moveMember(MoveMemberRequest request, StreamObserver<MoveMemberReply> replies) {
+    Member target;
+    try {
+      var told = request.getMember();
+      target =
+          Member.parseReachable(
+              told.getNodeId(), told.getRaftEndpoint() + "/" + told.getEndpoint());
+    } catch (IllegalArgumentException e) {
+      fail(replies, Status.INVALID_ARGUMENT, e.getMessage(), e);
+      return;
+    }
+    moves
+        .move(target, ingress.sequencer())
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure != null && failure.getCause() instanceof StatusRuntimeException refusal) {
+                replies.onError(refusal);
+              } else {
+                answer(replies, reply, failure);
+              }
+            });
   }
 
   private void remove(String id, Removal removal, StreamObserver<RemoveMemberReply> replies) {
@@ -418,6 +459,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setVersion(BUILD.version() == null ? "development" : BUILD.version())
             .setCommit(BUILD.commit())
             .setHost(host.read())
+            .setAdvertised(membership.self().toProto())
+            .addAllMoves(membership.moves().all())
+            .setOverridesMoves(membership.moves().areOverridden())
             .addAllPeerLinks(node.peerLinks())
             .addAllRefusedPeers(RefusedPeers.of(transport, membership))
             .addAllNotReadyReasons(now.notLive())

@@ -12,11 +12,7 @@ public final class MemberProtos {
   }
 
   public static io.rialto.proto.cluster.Member of(Member member) {
-    return io.rialto.proto.cluster.Member.newBuilder()
-        .setNodeId(member.id())
-        .setRaftEndpoint(member.raft().toString())
-        .setEndpoint(member.service().toString())
-        .build();
+    return member.toProto();
   }
 
   /** Throws {@link IllegalArgumentException} naming what is wrong. */

@@ -100,6 +100,7 @@ final class PolicyTable {
     row(ClusterGrpc.getSetSymbolsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRewindTimeMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRemoveMemberMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
+    row(ClusterGrpc.getMoveMemberMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getBackupMethod(), ADMINISTRATOR, LOCAL, FILE_LIST, 64);
     row(ClusterGrpc.getBackupTakenMethod(), ADMINISTRATOR, LOCAL, SMALL, 64);
     row(ClusterGrpc.getReadBackupMarksMethod(), NODE, LOCAL, SMALL, 64);

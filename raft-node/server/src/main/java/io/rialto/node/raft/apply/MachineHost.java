@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.OtherMachineException;
 import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Standing;
@@ -74,6 +75,7 @@ public final class MachineHost extends BaseStateMachine
   private final StateFiles files;
   private final LiveState state;
   private final EntryApplier applier;
+  private boolean hasHome;
   private final HostedMachine blueprint;
   private final FailStop failStop;
   private final Runnable leadershipChanged;
@@ -285,6 +287,7 @@ public final class MachineHost extends BaseStateMachine
     Entry decoded = null;
     if (applier.isApplying() && index > applier.standing().applied().index()) {
       entry = parse(logged, own);
+      learnMoves(entry, index);
       decoded = applier.admit(index, logged.getTerm(), entry);
     }
     lock.lock();
@@ -306,6 +309,7 @@ public final class MachineHost extends BaseStateMachine
     }
     if (result != null) {
       recordIncarnation(result);
+      recordOwnAddresses();
       applied.announce(result);
       if (own != null) {
         succession.applied();
@@ -319,6 +323,39 @@ public final class MachineHost extends BaseStateMachine
       membership.cluster().applied(result.index(), result.clusterLife());
     } catch (IOException e) {
       throw new StoreException("the cluster's incarnation cannot be recorded", e);
+    }
+  }
+
+  /** Before the state has the entry, after which it would not be applied again. */
+  private void learnMoves(LogEntry entry, long index) {
+    if (entry.getMovesCount() == 0) {
+      return;
+    }
+    try {
+      membership
+          .moves()
+          .learn(
+              entry.getMovesList().stream()
+                  .map(move -> move.toBuilder().setLogIndex(index).build())
+                  .toList());
+    } catch (IOException e) {
+      throw new StoreException("the members' addresses cannot be stored", e);
+    }
+  }
+
+  /** From now on a start at another address is known for a move. */
+  private void recordOwnAddresses() {
+    if (hasHome || !applier.standing().has(Feature.MEMBER_MOVES)) {
+      return;
+    }
+    String id = membership.nodeId();
+    try {
+      if (membership.has(id) || membership.hasReadReplica(id)) {
+        membership.moves().settleIfNew(membership.self());
+        hasHome = true;
+      }
+    } catch (IOException e) {
+      throw new StoreException("this node's addresses cannot be stored", e);
     }
   }
 

@@ -6,11 +6,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -39,6 +42,13 @@ public final class Configuration {
 
   public static boolean isReadReplica(RaftPeer peer) {
     return peer.getStartupRole() == RaftPeerRole.LISTENER;
+  }
+
+  /** Empty if it has no such voter or read replica, or lacks its client address. */
+  public static Optional<Member> member(RaftConfiguration configuration, String id) {
+    RaftPeer peer =
+        configuration.getPeer(RaftPeerId.valueOf(id), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+    return members(Stream.ofNullable(peer).toList(), Map.of()).stream().findAny();
   }
 
   static List<RaftPeer> readReplicas(RaftConfiguration configuration) {

@@ -1,7 +1,10 @@
 package io.rialto.node.raft.noop;
 
+import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.ratis.MoveGossip;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +38,12 @@ public final class NoopNode {
             .setProperties(RaftSettings.standard().properties(Path.of(arguments[1]), self))
             .setOption(RaftStorage.StartupOption.FORMAT)
             .build();
-    PeerAddresses.checkReplies(server);
+    FailStop never =
+        (code, reason, cause) -> {
+          throw new IllegalStateException(reason, cause);
+        };
+    PeerAddresses.checkReplies(
+        server, new MoveGossip(new Membership("noop", self.id(), members), never));
     server.start();
   }
 }

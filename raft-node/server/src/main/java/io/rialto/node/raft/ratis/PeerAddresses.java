@@ -27,8 +27,8 @@ public final class PeerAddresses {
    * Has a server ignore replies that another node has sent, and pass its calls through further
    * interceptors. Comes before its start.
    */
-  public static void checkReplies(RaftServer server, ClientInterceptor... more) {
-    RatisInternals.interceptCalls(proxies(server), more);
+  public static void checkReplies(RaftServer server, MoveGossip moves, ClientInterceptor... more) {
+    RatisInternals.interceptCalls(proxies(server), moves, more);
   }
 
   /** Keeps joining nodes from taking the IDs that Ratis found in the log. */
@@ -39,23 +39,23 @@ public final class PeerAddresses {
   }
 
   /**
-   * Switches to the latest configuration's addresses. They differ if the others forgot an ID and
-   * reused it while this node was down.
+   * Switches to the addresses of a recorded move, or else of the latest configuration. Those differ
+   * if the others forgot an ID and reused it while this node was down.
    *
    * @param initial the members on the command line, whose addresses override the log's
    */
-  public static void refresh(RaftServer.Division division, RaftGroup initial) {
+  public static void refresh(RaftServer.Division division, RaftGroup initial, MoveGossip moves) {
     PeerProxyMap<?> proxies = proxies(division.getRaftServer());
     for (RaftPeer cached : RatisInternals.cachedPeers(proxies)) {
       RaftPeer latest =
           division
               .getRaftConf()
               .getPeer(cached.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
-      if (latest != null
-          && initial.getPeer(cached.getId()) == null
-          && !latest.getAddress().equals(cached.getAddress())) {
-        LOG.info("{} is at {}, not {}", latest.getId(), latest.getAddress(), cached.getAddress());
-        RatisInternals.replacePeer(proxies, latest);
+      RaftPeer wanted =
+          moves.locate(latest != null && initial.getPeer(cached.getId()) == null ? latest : cached);
+      if (!wanted.getAddress().equals(cached.getAddress())) {
+        LOG.info("{} is at {}, not {}", wanted.getId(), wanted.getAddress(), cached.getAddress());
+        RatisInternals.replacePeer(proxies, wanted);
       }
     }
   }

@@ -24,6 +24,7 @@ public record RaftPort(GrpcServices.Customizer network) {
       RaftGroupMemberId self,
       RaftSafety safety,
       FloorGossip floors,
+      MoveGossip moves,
       IncarnationCheck incarnations,
       LeaderLines lines,
       BooleanSupplier isFollower) {
@@ -40,6 +41,7 @@ public record RaftPort(GrpcServices.Customizer network) {
                             RaftAcceptor.install(builder, limit, Limits.RAFT_PING_SECONDS), types)
                         .intercept(safety.replies())
                         .intercept(floors)
+                        .intercept(moves)
                         .intercept(incarnations)
                         .intercept(new AddresseeCheck(self.getPeerId())),
                     types)

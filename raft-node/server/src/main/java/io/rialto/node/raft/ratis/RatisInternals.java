@@ -129,15 +129,17 @@ final class RatisInternals {
 
   /** Gives each connection that is opened from now on the interceptors of its replies, and more. */
   @SuppressWarnings("unchecked")
-  static void interceptCalls(PeerProxyMap<?> proxies, ClientInterceptor... more) {
+  static void interceptCalls(PeerProxyMap<?> proxies, MoveGossip moves, ClientInterceptor... more) {
     var connect = (CheckedFunction<RaftPeer, Object, IOException>) get(CONNECT, proxies);
     CheckedFunction<RaftPeer, Object, IOException> intercepted =
-        peer -> {
+        cached -> {
+          RaftPeer peer = moves.locate(cached);
           Object connection = connect.apply(peer);
           AddresseeCheck check = new AddresseeCheck(peer.getId());
-          intercept(STUB, connection, check, new InlineReplies());
-          intercept(HEARTBEAT_STUB, connection, check);
-          intercept(VOTE_STUB, connection, check);
+          ClientInterceptor unmoved = moves.callsTo(peer);
+          intercept(STUB, connection, check, unmoved, new InlineReplies());
+          intercept(HEARTBEAT_STUB, connection, check, unmoved);
+          intercept(VOTE_STUB, connection, check, unmoved);
           List.of(STUB, HEARTBEAT_STUB, VOTE_STUB)
               .forEach(stub -> intercept(stub, connection, more));
           return connection;

@@ -107,6 +107,16 @@ public record StoredReplica(
     }
   }
 
+  /** Whether the stored configuration is intact, and has this voter alone. */
+  public static boolean hasOnlyVoter(Path group, String id) throws IOException {
+    try {
+      byte[] bytes = Files.readAllBytes(DataFile.CONFIGURATION.inGroup(group));
+      return voters(StoredConfiguration.parse(bytes)).equals(List.of(id));
+    } catch (NoSuchFileException | InvalidProtocolBufferException unusable) {
+      return false;
+    }
+  }
+
   /** What the node had stored and has lost since, given the last index of its log and state. */
   public static List<String> losses(Path group, long lastIndex, boolean hasMembers)
       throws IOException {

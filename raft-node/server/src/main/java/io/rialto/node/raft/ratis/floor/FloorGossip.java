@@ -109,6 +109,17 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     known.add(floors);
   }
 
+  /**
+   * The floors that a member has announced at its former addresses count at the new one. Blocks.
+   */
+  public void follow(Member moved, List<Member> formers) throws IOException {
+    known.add(
+        KnownFloors.decode(known.encoded()).stream()
+            .filter(floor -> formers.stream().anyMatch(former -> isOf(former, floor)))
+            .map(floor -> floor.toBuilder().setRaftEndpoint(moved.raft().toString()).build())
+            .toList());
+  }
+
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
@@ -194,8 +205,12 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
   }
 
   private boolean isOwn(NodeFloor floor) {
-    return floor.getNodeId().equals(self.id())
-        && floor.getRaftEndpoint().equals(self.raft().toString());
+    return isOf(self, floor);
+  }
+
+  private static boolean isOf(Member member, NodeFloor floor) {
+    return floor.getNodeId().equals(member.id())
+        && floor.getRaftEndpoint().equals(member.raft().toString());
   }
 
   private void requireReached(TermIndex floor) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -76,6 +77,19 @@ public final class VoteFloor implements AutoCloseable {
     if (!mark.floor().equals(Optional.of(floor))) {
       new FloorMark(mark.lostTail(), Optional.of(floor)).write(directory);
     }
+  }
+
+  /** The same for a node that keeps its log, and with it any higher floor that it has. */
+  public void raise(Floor floor) throws IOException {
+    Floor highest =
+        Stream.concat(Stream.of(floor), FloorMark.read(directory).floor().stream())
+            .max(Comparator.comparingLong(Floor::term).thenComparingLong(Floor::logIndex))
+            .orElseThrow();
+    set(
+        new Floor(
+            highest.term(),
+            highest.logIndex(),
+            Math.max(highest.currentTerm(), floor.currentTerm())));
   }
 
   /** Gives the node the floor of a lost tail, durably. Comes before Ratis starts. */
@@ -145,7 +159,7 @@ public final class VoteFloor implements AutoCloseable {
       return Optional.ofNullable(emptyFloor)
           .map(
               floor ->
-                  "%s started empty, and is waiting for a leader to send it the log up to entry %d. It votes only for a node that has that entry. If no leader is elected, see docs/operating/recovery.md"
+                  "%s started empty or at a new address, and is waiting for a leader to send it the log up to entry %d. It votes only for a node that has that entry. If no leader is elected, see docs/operating/recovery.md"
                       .formatted(nodeId, floor.getIndex()));
     }
     List<String> missing = silent;

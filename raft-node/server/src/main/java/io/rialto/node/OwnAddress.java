@@ -1,0 +1,57 @@
+package io.rialto.node;
+
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Moves;
+import io.rialto.node.ops.NodeOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides at which addresses a node starts: those of its options, or of its recorded move. */
+final class OwnAddress {
+  private static final Logger LOG = LoggerFactory.getLogger(OwnAddress.class);
+
+  private OwnAddress() {}
+
+  /** Reads the directory's moves into the membership, and gives the node its addresses. */
+  static void resolve(Path directory, Membership membership, NodeOptions options)
+      throws IOException, ForeignDirectoryException {
+    Moves moves = membership.moves();
+    moves.open(directory, options.overridesMoves() ? configuredIds(membership) : Set.of());
+    if (options.overridesMoves()) {
+      LOG.warn(
+          "--override-moves: --members wins over all recorded moves. Record these addresses with"
+              + " `rialto cluster move --keep-data`, and remove the option before the next start");
+    }
+    Member given = membership.self();
+    Optional<Member> wanted = options.moveTo(given.id());
+    Optional<Member> recorded = moves.addressOf(given.id());
+    if (wanted.isPresent()) {
+      membership.startAt(wanted.get());
+    } else if (recorded.isPresent()) {
+      Member moved = recorded.get();
+      boolean hasMovedAlong = moves.home().orElse(moved).raft().equals(moved.raft());
+      if (!hasMovedAlong && !given.raft().equals(moved.raft())) {
+        throw new ForeignDirectoryException(Moves.leftBehind(moved));
+      }
+      if (!given.equals(moved)) {
+        LOG.info(
+            "{} has moved to {}, which overrides {}. To move it again, use --move-to",
+            given.id(),
+            moved.addresses(),
+            given.addresses());
+      }
+      membership.startAt(moved);
+    }
+  }
+
+  private static Set<String> configuredIds(Membership membership) {
+    return membership.configured().stream().map(Member::id).collect(Collectors.toSet());
+  }
+}

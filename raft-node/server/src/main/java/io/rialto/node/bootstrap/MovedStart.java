@@ -1,0 +1,243 @@
+package io.rialto.node.bootstrap;
+
+import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Moves;
+import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a voter whose directory has come to a new Raft address from taking part, until the others
+ * look for it there. The directory may be a stale copy, so the node then takes a vote floor, as an
+ * empty one does. Only in a renumbering, which has no leader, it starts without one. See
+ * docs/concepts/moves.md.
+ */
+public final class MovedStart implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MovedStart.class);
+
+  private final Membership membership;
+  private final Moves moves;
+  private final Member self;
+  private final PeerClient peers;
+  private final int firstFormat;
+
+  /** The voters to ask, by id: those of this directory, and those that the others name. */
+  private final Map<String, Member> asked = new TreeMap<>();
+
+  private volatile boolean isWaiting;
+  private volatile boolean isClosed;
+  private volatile String reason;
+
+  /** Stores a floor durably. */
+  public interface FloorStore {
+    void set(Floor floor) throws IOException;
+  }
+
+  /** Moves can be recorded from storage format {@code firstFormat} on. */
+  public MovedStart(Membership membership, Transport transport, int firstFormat) {
+    this.firstFormat = firstFormat;
+    this.membership = membership;
+    this.moves = membership.moves();
+    this.self = membership.self();
+    this.peers = new PeerClient(transport);
+  }
+
+  /**
+   * Whether a voter with data has to wait.
+   *
+   * @param isAsked whether the operator has said that it moves, which counts only if the directory
+   *     does not know where it was
+   */
+  public static boolean isDue(Membership membership, boolean isAsked) {
+    Moves moves = membership.moves();
+    Member self = membership.self();
+    return moves.wasDamaged()
+        || moves.home().map(home -> !home.raft().equals(self.raft())).orElse(isAsked)
+        || awaitsRecordOrFloor(membership);
+  }
+
+  /** A recorded move leaves no room for a start without a floor. */
+  private static boolean awaitsRecordOrFloor(Membership membership) {
+    Member self = membership.self();
+    return membership.moves().lacksFloor(self.id())
+        || !membership.moves().addressOf(self.id()).orElse(self).raft().equals(self.raft());
+  }
+
+  /** From now on the node's status says that it waits. */
+  public void begin() {
+    isWaiting = true;
+    reason = self.id() + " has a new address, and asks the other voters";
+  }
+
+  /**
+   * Blocks until Ratis may start.
+   *
+   * @param others the other voters, as the directory has them
+   * @return false if the node is stopped before
+   */
+  public boolean await(List<Member> others, FloorStore floors)
+      throws InterruptedException, IOException {
+    others.forEach(this::meet);
+    membership.others().forEach(this::meet);
+    String logged = null;
+    while (!isClosed && !mayStart(others, floors)) {
+      if (!reason.equals(logged)) {
+        LOG.warn("{}", reason);
+        logged = reason;
+      }
+      TimeUnit.MILLISECONDS.sleep(Limits.ROLL_CALL_MILLIS);
+    }
+    peers.disconnect();
+    if (isClosed) {
+      return false;
+    }
+    moves.settle(self);
+    isWaiting = false;
+    reason = null;
+    return true;
+  }
+
+  private void meet(Member voter) {
+    if (!voter.id().equals(self.id())) {
+      asked.putIfAbsent(voter.id(), voter);
+    }
+  }
+
+  private boolean mayStart(List<Member> others, FloorStore floors) throws IOException {
+    List<NodeStatus> statuses = statuses();
+    Optional<NodeStatus> leader =
+        statuses.stream()
+            .filter(status -> status.getRole() == Role.LEADER)
+            .max(Comparator.comparingLong(NodeStatus::getTerm));
+    if (leader.isPresent()) {
+      return tookBarrier(leader.get(), floors);
+    }
+    List<NodeStatus> agreeing =
+        statuses.stream()
+            .filter(status -> others.stream().anyMatch(is -> is.id().equals(status.getNodeId())))
+            .filter(this::looksHere)
+            .toList();
+    if (others.isEmpty() && statuses.isEmpty()) {
+      return true;
+    }
+    if (awaitsRecordOrFloor(membership) || 2 * (agreeing.size() + 1) <= others.size() + 1) {
+      reason =
+          self.id()
+              + " has a new address, and waits for a leader. Start the other voters. If they cannot"
+              + " elect one without this node, renumber the cluster (docs/operating/members.md)";
+      return false;
+    }
+    Optional<OtherVoter> only =
+        OtherVoter.among(agreeing, self.id()).filter(other -> !other.status().getMoving());
+    if (only.isEmpty()) {
+      LOG.warn(
+          "a quorum has {} at {} by its options: it starts without a vote floor. Record the"
+              + " addresses with `rialto cluster move --keep-data`",
+          self.id(),
+          self.raft());
+      return true;
+    }
+    Optional<Floor> floor = only.get().floor();
+    if (floor.isPresent()) {
+      floors.set(floor.get());
+    }
+    reason = only.get().objection().orElse(reason);
+    return floor.isPresent();
+  }
+
+  /** The barrier follows the status, so the leader has committed it without the old address. */
+  private boolean tookBarrier(NodeStatus leader, FloorStore floors) throws IOException {
+    String id = leader.getNodeId();
+    boolean knowsOwnMove =
+        moves.inForce(self.id()).map(leader.getMovesList()::contains).orElse(true);
+    if (!looksHere(leader) || !knowsOwnMove) {
+      reason =
+          leader.getRowForm() >= firstFormat
+              ? self.id()
+                  + " waits at a new address. To move it there, run `rialto cluster move "
+                  + self.id()
+                  + " --keep-data --to "
+                  + self.addresses()
+                  + "`"
+              : self.id()
+                  + " cannot move before storage format "
+                  + firstFormat
+                  + ": start it at its old address, and run `rialto cluster upgrade`";
+      return false;
+    }
+    var channel = peers.channel(membership.locate(asked.get(id)));
+    Optional<Barrier> barrier =
+        Barrier.commit(channel, membership.cluster()).filter(own -> own.term() == leader.getTerm());
+    reason = self.id() + " has moved, and waits for the other voters to commit an entry";
+    if (barrier.isEmpty()) {
+      return false;
+    }
+    floors.set(barrier.get().floor());
+    if (!barrier.get().announce(channel, membership)) {
+      return false;
+    }
+    LOG.info(
+        "this node takes part at {}, and needs entry {} of term {}",
+        self.addresses(),
+        barrier.get().logIndex(),
+        barrier.get().term());
+    return true;
+  }
+
+  /** Whether that node sends this one's Raft requests here. */
+  private boolean looksHere(NodeStatus status) {
+    return status.getMembersList().stream()
+        .anyMatch(
+            member ->
+                member.getNodeId().equals(self.id())
+                    && member.getRaftEndpoint().equals(self.raft().toString()));
+  }
+
+  /** Of the voters that answer. */
+  private List<NodeStatus> statuses() throws IOException {
+    List<NodeStatus> statuses = new ArrayList<>();
+    for (Member voter : List.copyOf(asked.values())) {
+      var channel = peers.channel(membership.locate(voter));
+      channel.resetConnectBackoff();
+      Optional<NodeStatus> status =
+          PeerClient.status(voter.id(), channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX)
+              .filter(told -> PeerClient.isFrom(told, membership.cluster(), voter.id()));
+      if (status.isPresent() && !isClosed) {
+        statuses.add(status.get());
+        moves.learn(status.get().getMovesList());
+        status.get().getMembersList().stream().map(Member::of).forEach(this::meet);
+      }
+    }
+    return statuses;
+  }
+
+  /** Whether this node has data, and has not started Ratis because it has moved. Any thread. */
+  public boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** What it waits for; null if nothing. Any thread. */
+  public String reason() {
+    return reason;
+  }
+
+  /** Makes {@link #await} return false soon. Any thread. */
+  @Override
+  public void close() {
+    isClosed = true;
+    peers.disconnect();
+  }
+}

@@ -1,0 +1,229 @@
+package io.rialto.node.ingress.admin;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.bootstrap.PeerClient;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Schedulers;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.cluster.Incarnations;
+import io.rialto.proto.cluster.MemberMove;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.MoveMemberReply;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.TryWaysRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader's side of a move: checks who is at the old and the new address, and logs the move. The
+ * checks catch mistakes. Safety rests on the floor that the moved node takes, since the old process
+ * may merely be cut off. One move at a time, on a thread of its own.
+ */
+final class MoveCalls implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MoveCalls.class);
+
+  private final RaftNode node;
+  private final Membership membership;
+  private final PeerClient peers;
+  private final ExecutorService thread = Schedulers.daemon("rialto-move");
+
+  MoveCalls(RaftNode node, Membership membership, Transport transport) {
+    this.node = node;
+    this.membership = membership;
+    this.peers = new PeerClient(transport);
+  }
+
+  /** Fails with a {@link StatusRuntimeException} if the move is refused. */
+  CompletableFuture<MoveMemberReply> move(Member target, Sequencer sequencer) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return moveNow(target, sequencer);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          } finally {
+            peers.disconnect();
+          }
+        },
+        thread);
+  }
+
+  private MoveMemberReply moveNow(Member target, Sequencer sequencer) throws IOException {
+    String id = target.id();
+    Member current = requireMovable(target);
+    NodeStatus there = requireItselfAt(target);
+    boolean needsFloor = membership.has(id) && !current.raft().equals(target.raft());
+    requireNoOtherProcess(current, there, needsFloor);
+    Optional<Member> recorded =
+        membership.moves().recorded(id).map(move -> Member.of(move.getMember()));
+    Optional<Member> logged = node.loggedAddresses(id);
+    if (current.equals(target) && recorded.or(() -> logged).equals(Optional.of(target))) {
+      return MoveMemberReply.getDefaultInstance();
+    }
+    requireReachedByAll(target, there, needsFloor);
+    node.storage()
+        .floors()
+        .follow(
+            target,
+            Stream.of(Optional.of(current), recorded, logged).flatMap(Optional::stream).toList());
+    sequencer
+        .log(
+            MemberMove.newBuilder()
+                .setMember(target.toProto())
+                .setClusterId(membership.clusterId())
+                .setClusterLife(membership.cluster().incarnation())
+                .setNeedsFloor(needsFloor)
+                .build())
+        .join();
+    LOG.info("{} is at {} now", id, target.addresses());
+    return MoveMemberReply.newBuilder()
+        .setLogIndex(membership.moves().recorded(id).orElseThrow().getLogIndex())
+        .build();
+  }
+
+  /** Returns the member as this node has it. */
+  private Member requireMovable(Member target) {
+    if (!node.machine().leadership().leading()) {
+      throw refusal("node " + membership.nodeId() + " does not lead");
+    }
+    if (!node.machine().standing().has(Feature.MEMBER_MOVES)) {
+      throw refusal(
+          "a move that keeps the data needs storage format "
+              + Feature.MEMBER_MOVES.firstFormat()
+              + ": run `rialto cluster upgrade` first");
+    }
+    if (membership.moves().recorded(target.id()).isEmpty()
+        && membership.moves().all().size() >= Limits.MOVED_MEMBERS_MAX) {
+      throw refusal(Limits.MOVED_MEMBERS_MAX + " members have moved already: replace this one");
+    }
+    List<Member> all =
+        Stream.of(membership.members(), membership.readReplicas(), membership.listeners())
+            .flatMap(List::stream)
+            .toList();
+    for (Member other : all) {
+      if (!other.id().equals(target.id()) && other.raft().equals(target.raft())) {
+        throw refusal(target.raft() + " is the Raft address of " + other.id());
+      }
+    }
+    return all.stream()
+        .filter(
+            member -> member.id().equals(target.id()) && !membership.listeners().contains(member))
+        .findAny()
+        .orElseThrow(() -> refusal("no member " + target.id()));
+  }
+
+  private NodeStatus requireItselfAt(Member target) {
+    String id = target.id();
+    String start = ": start " + id + " there with its data and --move-to " + target.addresses();
+    NodeStatus there =
+        status(target).orElseThrow(() -> refusal("no node answers at " + target.service() + start));
+    String found = "the node at " + target.service();
+    if (!there.getNodeId().equals(id)) {
+      throw refusal(found + " is " + there.getNodeId() + ", not " + id);
+    }
+    if (there.getBlank()) {
+      throw refusal(found + " has no data. To start empty, it must replace " + id);
+    }
+    if (!there.getClusterId().equals(membership.clusterId())
+        || Incarnations.of(there) != membership.cluster().incarnation()) {
+      throw refusal(found + " has the data of another cluster or incarnation");
+    }
+    if (!there.getAdvertised().equals(target.toProto())) {
+      throw refusal(found + " has other addresses" + start);
+    }
+    return there;
+  }
+
+  private void requireNoOtherProcess(Member current, NodeStatus there, boolean needsFloor) {
+    String id = current.id();
+    String stop = "another process still answers as " + id + " at ";
+    boolean isAnother =
+        status(current)
+            .filter(old -> PeerClient.isFrom(old, membership.cluster(), id))
+            .filter(old -> !old.getAdvertised().equals(there.getAdvertised()))
+            .isPresent();
+    if (isAnother) {
+      throw refusal(stop + current.service() + ": stop it first");
+    }
+    if (needsFloor && !there.getMoving()) {
+      throw refusal(
+          id
+              + " takes part already, but "
+              + membership.nodeId()
+              + " looks for it at "
+              + current.raft()
+              + ": correct the --members of "
+              + membership.nodeId());
+    }
+    if (needsFloor
+        && node.peerLinks().stream()
+            .anyMatch(link -> link.getNodeId().equals(id) && link.getReached())) {
+      // The latest check may be from just before its stop.
+      throw Status.UNAVAILABLE
+          .withDescription(stop + current.raft() + ": stop it first")
+          .asRuntimeException();
+    }
+  }
+
+  /** A recorded address overrides each node's own, so a wrong one could cost the quorum. */
+  private void requireReachedByAll(Member target, NodeStatus there, boolean needsFloor) {
+    TryWaysRequest.Builder ways =
+        TryWaysRequest.newBuilder().addEndpoints(target.service().toString());
+    if (!there.getMoving()) {
+      ways.addEndpoints(target.raft().toString());
+    }
+    List<String> faults = new ArrayList<>();
+    for (Member voter : membership.members()) {
+      Optional<NodeStatus> status =
+          voter.id().equals(target.id()) ? Optional.empty() : status(voter);
+      if (status.isEmpty()) {
+        continue;
+      }
+      if (needsFloor && status.get().getOverridesMoves()) {
+        faults.add(voter.id() + " would ignore the move: restart it without --override-moves");
+      }
+      MembershipGrpc.newBlockingStub(channel(voter))
+          .withDeadlineAfter(Limits.WAYS_TRIED_MILLIS_MAX, TimeUnit.MILLISECONDS)
+          .tryWays(ways.build())
+          .getClosedList()
+          .forEach(closed -> faults.add(voter.id() + " cannot connect to " + closed));
+    }
+    if (!faults.isEmpty()) {
+      throw refusal(String.join("; ", faults));
+    }
+  }
+
+  private Optional<NodeStatus> status(Member member) {
+    return PeerClient.status(member.id(), channel(member), Limits.REPAIR_CALL_MILLIS_MAX);
+  }
+
+  private ManagedChannel channel(Member member) {
+    return peers.channel(member);
+  }
+
+  private static StatusRuntimeException refusal(String why) {
+    return Status.FAILED_PRECONDITION.withDescription(why).asRuntimeException();
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    peers.disconnect();
+  }
+}

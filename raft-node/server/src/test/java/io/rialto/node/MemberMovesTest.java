@@ -1,0 +1,227 @@
+package io.rialto.node;
+
+import static io.rialto.node.ingress.TestNode.add;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.hosting.TargetFormat;
+import io.rialto.node.ops.Member;
+import io.rialto.node.raft.ratis.floor.FloorMark;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.MoveMemberRequest;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Members that get new addresses and keep their data. */
+@Isolated("sets a system property")
+@Tag("extended")
+class MemberMovesTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  @TempDir private Path work;
+  private NodeCluster cluster;
+
+  @BeforeEach
+  void selectFormat() {
+    System.setProperty(TargetFormat.PROPERTY, "10");
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+    System.clearProperty(TargetFormat.PROPERTY);
+  }
+
+  private void found(String... ids) {
+    cluster = new NodeCluster(work, ids);
+    cluster.startAll();
+    cluster.awaitReady();
+    deposit();
+    for (String id : ids) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> Files.exists(cluster.directoryOf(id).resolve("addresses")));
+    }
+  }
+
+  private void deposit() {
+    assertThat(cluster.execute(add("alice", 1)).getCode()).isEqualTo(ResultCode.OK);
+  }
+
+  private String follower() {
+    return cluster.leader().equals("n3") ? "n2" : "n3";
+  }
+
+  /** Starts the node with --move-to, and returns once it says that it waits. */
+  private Member startElsewhere(String id) {
+    Member target = cluster.moveTo(id);
+    cluster.open(id);
+    cluster.launch(id);
+    awaitStatus(id, status -> status.getWaits().contains("cluster move " + id + " --keep-data"));
+    return target;
+  }
+
+  private NodeStatus awaitStatus(String id, Predicate<NodeStatus> condition) {
+    return await().atMost(PATIENCE).ignoreExceptions().until(() -> cluster.status(id), condition);
+  }
+
+  private long move(Member target) {
+    return ClusterGrpc.newBlockingStub(cluster.channel(cluster.leader()))
+        .withDeadlineAfter(PATIENCE.toSeconds(), SECONDS)
+        .moveMember(MoveMemberRequest.newBuilder().setMember(target.toProto()).build())
+        .getLogIndex();
+  }
+
+  private long moveOnceGone(Member target) {
+    return await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsMatching(
+            refusal -> Status.fromThrowable(refusal).getCode() == Status.Code.UNAVAILABLE)
+        .until(() -> move(target), index -> true);
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  @Test
+  void aStaleCopyWaitsUntilItIsMovedAndTheOldDirectoryIsRefused() throws IOException {
+    found("n1", "n2", "n3");
+    String id = follower();
+    Path own = cluster.directoryOf(id);
+    cluster.stop(id);
+    copy(own, work.resolve("stale"));
+    cluster.start(id);
+    deposit();
+    cluster.stop(id);
+    Files.move(own, work.resolve("old"));
+    Files.move(work.resolve("stale"), own);
+
+    Member target = startElsewhere(id);
+    assertThat(cluster.status(id).getMoving()).isTrue();
+    assertThat(FloorMark.read(own).floor()).isEmpty();
+    long index = moveOnceGone(target);
+    cluster.awaitReady();
+
+    assertThat(move(target)).as("asked again").isZero();
+    assertThat(cluster.status(id).getAppliedLogIndex()).isGreaterThan(index);
+    for (Member member : cluster.members()) {
+      awaitStatus(member.id(), status -> status.getMembersList().contains(target.toProto()));
+    }
+
+    // With the old command line, the moved directory stays at its new address, and counts there.
+    cluster.stop(id);
+    cluster.forgetMoveOption(id);
+    cluster.start(id);
+    cluster.stop(id.equals("n3") ? "n2" : "n3");
+    deposit();
+    assertThat(cluster.halts).isEmpty();
+
+    cluster.stop(id);
+    Files.move(own, work.resolve("moved"));
+    Files.move(work.resolve("old"), own);
+    cluster.open(id);
+    cluster.launch(id);
+    await().atMost(PATIENCE).until(() -> !cluster.halts.isEmpty());
+    assertThat(cluster.halts).singleElement().asString().contains("IDENTITY", "has moved to");
+    cluster.stop(id);
+    assertThatThrownBy(() -> cluster.open(id)).hasStackTraceContaining("has not moved along");
+  }
+
+  @Test
+  void aMoveIsRefusedUnlessTheMemberAloneWaitsAtTheNewAddress() {
+    found("n1", "n2", "n3");
+    String id = follower();
+    Member running =
+        cluster.members().stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
+    Member other = cluster.members().get(0);
+    Member nowhere = cluster.moveTo(id);
+
+    assertRefused(nowhere, "no node answers at");
+    assertRefused(new Member(id, nowhere.raft(), other.service()), "is n1, not " + id);
+    assertRefused(new Member(id, other.raft(), nowhere.service()), "is the Raft address of n1");
+    assertRefused(new Member(id, nowhere.raft(), running.service()), "has other addresses");
+    assertRefused(new Member("n9", nowhere.raft(), nowhere.service()), "no member n9");
+    assertThat(move(running)).isZero();
+  }
+
+  private void assertRefused(Member target, String why) {
+    assertThatThrownBy(() -> move(target))
+        .isInstanceOf(StatusRuntimeException.class)
+        .hasMessageContainingAll("FAILED_PRECONDITION", why);
+  }
+
+  @Test
+  void aSingleNodeMovesAtOnce() {
+    found("n1");
+    for (int time = 0; time < 2; time++) {
+      cluster.stop("n1");
+      Member target = cluster.moveTo("n1");
+      cluster.start("n1");
+      deposit();
+
+      assertThat(move(target)).isPositive();
+    }
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
+  void aRenumberingIsRecordedAndOnlyAnOptionOverridesIt() {
+    found("n1", "n2", "n3");
+    renumber();
+    cluster.members().forEach(member -> assertThat(move(member)).isPositive());
+    List<Member> recorded = cluster.members();
+    for (Member member : recorded) {
+      awaitStatus(member.id(), status -> status.getMovesCount() == 3);
+    }
+
+    renumber("--override-moves");
+    assertThat(cluster.status("n1").getMovesList())
+        .extracting(move -> Member.of(move.getMember()))
+        .isEqualTo(recorded);
+    cluster.members().forEach(member -> assertThat(move(member)).isPositive());
+
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  private void renumber(String... options) {
+    cluster.close();
+    cluster = new NodeCluster(work, "n1", "n2", "n3");
+    cluster.addOptions(options);
+    cluster.startAll();
+    cluster.awaitReady();
+    deposit();
+  }
+
+  @Test
+  void noNodeMovesBeforeTheUpgrade() {
+    System.clearProperty(TargetFormat.PROPERTY);
+    cluster = new NodeCluster(work, "n1");
+    cluster.startAll();
+    deposit();
+
+    assertRefused(cluster.members().get(0), "needs storage format 10");
+    assertThat(cluster.directoryOf("n1").resolve("addresses")).doesNotExist();
+  }
+}
