@@ -57,7 +57,7 @@ record DataDirectory(
       StartChecks.refuseIfFromBeforeARestore(membership, options);
       OwnAddress.resolve(path, membership, options);
       Transport transport = opened.among(membership).within(membership.cluster());
-      StartChecks.requireFreePorts(membership.self(), options);
+      StartChecks.requireFreePorts(membership, options);
 
       PrivateFiles.createDirectory(path);
       DiskGuard.requireRoom(options.diskThresholds(), DiskGuard.Disk.of(path));
@@ -134,14 +134,14 @@ record DataDirectory(
     }
     health.busyWith(repair::progress);
     try (ServerSocket port = new ServerSocket()) {
-      Member.Address raft = membership.self().raft();
+      Member.Address raft = membership.listening().raft();
       port.bind(new InetSocketAddress(raft.host(), raft.port()));
       repair.beforeStart();
     }
   }
 
   IngressOptions ingressOptions(Optional<String> recoveryPassword) {
-    Member self = membership.self();
+    Member self = membership.listening();
     return new IngressOptions(
         self.id(),
         new InetSocketAddress(self.service().host(), self.service().port()),

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides at which addresses a node starts: those of its options, or of its recorded move. */
+/** Decides which addresses a node advertises and binds: those of its options, or of its move. */
 final class OwnAddress {
   private static final Logger LOG = LoggerFactory.getLogger(OwnAddress.class);
 
@@ -30,6 +30,7 @@ final class OwnAddress {
               + " `rialto cluster move --keep-data`, and remove the option before the next start");
     }
     Member given = membership.self();
+    options.listen(given.id()).ifPresent(membership::listenAt);
     Optional<Member> wanted = options.moveTo(given.id());
     Optional<Member> recorded = moves.addressOf(given.id());
     if (wanted.isPresent()) {

@@ -179,12 +179,27 @@ final class StartChecks {
     }
   }
 
-  static void requireFreePorts(Member self, NodeOptions options) throws AddressException {
-    self.raft().requireFree("--members");
-    self.service().requireFree("--members");
+  static void requireFreePorts(Membership membership, NodeOptions options) throws AddressException {
+    String source = sourceOfAddresses(membership, options);
+    membership.listening().raft().requireFree(source);
+    membership.listening().service().requireFree(source);
     if (options.health() != null) {
       options.health().requireFree("--health");
     }
+  }
+
+  private static String sourceOfAddresses(Membership membership, NodeOptions options) {
+    String id = membership.nodeId();
+    if (options.listen(id).isPresent()) {
+      return "--listen";
+    }
+    if (options.moveTo(id).isPresent()) {
+      return "--move-to";
+    }
+    if (membership.moves().inForce(id).isPresent()) {
+      return "the recorded move of " + id + ", which --move-to changes";
+    }
+    return options.join().isEmpty() ? "--members" : "--address";
   }
 
   /** Checks a custom state machine's jar against the directory, and records it there. */

@@ -171,15 +171,20 @@ public record Member(String id, Address raft, Address service) {
   }
 
   /**
-   * Reads one member's {@code RAFTHOST:PORT/HOST:PORT}, at which others are to reach it.
+   * Reads one member's {@code RAFTHOST:PORT/HOST:PORT}.
    *
    * @throws IllegalArgumentException naming what is wrong
    */
-  public static Member parseReachable(String id, String addresses) {
+  static Member parseOne(String id, String addresses) {
     if (!addresses.matches("[^,/=]+/[^,/=]+")) {
       throw new IllegalArgumentException("'" + addresses + "' is not RAFTHOST:PORT/HOST:PORT");
     }
-    Member member = parseAll(id + "=" + addresses).get(0);
+    return parseAll(id + "=" + addresses).get(0);
+  }
+
+  /** The same for addresses at which others are to reach it. */
+  public static Member parseReachable(String id, String addresses) {
+    Member member = parseOne(id, addresses);
     if (member.raft.isEveryAddress() || member.service.isEveryAddress()) {
       throw new IllegalArgumentException("no other host can reach a wildcard address");
     }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ public final class Membership {
   private final OwnCluster cluster;
   private final Moves moves;
   private volatile Member self;
+  private volatile Optional<Member> listening = Optional.empty();
   private final List<Member> configured;
   private final boolean isNewcomer;
   private final boolean isReadReplica;
@@ -111,6 +113,16 @@ public final class Membership {
   public void startAt(Member moved) {
     self = moved;
     relocate();
+  }
+
+  /** Has this node bind other addresses than it advertises. Comes before any port opens. */
+  public void listenAt(Member bound) {
+    listening = Optional.of(bound);
+  }
+
+  /** This node at the addresses that it binds. */
+  public Member listening() {
+    return listening.orElse(self);
   }
 
   /** The id of a member that has moved stays taken, since its move would apply to a newcomer. */

@@ -73,6 +73,14 @@ public final class NodeOptions {
   private String address;
 
   @Option(
+      names = "--listen",
+      paramLabel = "RAFTHOST:PORT/HOST:PORT",
+      description =
+          "Where to bind the Raft and client ports, if not at the addresses that the node"
+              + " advertises, as in a container or behind NAT. 0.0.0.0 binds all interfaces.")
+  private String listen;
+
+  @Option(
       names = "--move-to",
       paramLabel = "RAFTHOST:PORT/HOST:PORT",
       description =
@@ -270,6 +278,7 @@ public final class NodeOptions {
       throw new IllegalArgumentException("--override-moves needs --members, and no --move-to");
     }
     moveTo("n");
+    listen("n");
     if (isReadReplica && join.isEmpty()) {
       throw new IllegalArgumentException("--read-replica needs --join");
     }
@@ -327,6 +336,12 @@ public final class NodeOptions {
   public Optional<Member> moveTo(String id) {
     return Optional.ofNullable(moveTo)
         .map(text -> named("--move-to", () -> Member.parseReachable(id, text)));
+  }
+
+  /** The node with this id at the addresses of {@code --listen}, if that is given. */
+  public Optional<Member> listen(String id) {
+    return Optional.ofNullable(listen)
+        .map(text -> named("--listen", () -> Member.parseOne(id, text)));
   }
 
   public boolean overridesMoves() {
@@ -429,7 +444,7 @@ public final class NodeOptions {
   }
 
   private boolean isOnThisMachine() {
-    if (!moveTo("n").map(Member::isOnThisMachine).orElse(true)) {
+    if (!Stream.concat(moveTo("n").stream(), listen("n").stream()).allMatch(Member::isOnThisMachine)) {
       return false;
     }
     return join.isEmpty()

@@ -203,7 +203,7 @@ public final class RaftNode implements AutoCloseable {
             .setServerId(self)
             .setGroup(group)
             .setStateMachine(host)
-            .setProperties(settings.properties(storage, membership.self()))
+            .setProperties(settings.properties(storage, membership.listening()))
             .setParameters(parameters)
             // Forming a directory anew is decided by the node's identity, not by the engine.
             .setOption(RaftStorage.StartupOption.RECOVER)
