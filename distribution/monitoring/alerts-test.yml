@@ -249,6 +249,24 @@ tests:
       - alertname: RialtoNodeSick
         eval_time: 3m
 
+  - name: an unreachable peer is reported once after two minutes, and a restart is not
+    interval: 1m
+    input_series:
+      - series: rialto_peer_unreachable{job="rialto", instance="n1", peer="n2"}
+        values: 1 1 1
+      - series: rialto_peer_unreachable{job="rialto", instance="n3", peer="n2"}
+        values: 0 1 1
+      - series: rialto_peer_unreachable{job="rialto", instance="n1", peer="n3"}
+        values: 0 0 1
+    alert_rule_test:
+      - alertname: RialtoPeerUnreachable
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, peer: n2}
+            exp_annotations:
+              summary: a voter cannot reach the Raft port of n2
+              runbook: docs/operating/metrics.md#alerts
+
   - name: a dispute is reported at once, and by one alert only
     interval: 1m
     input_series:

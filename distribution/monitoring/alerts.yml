@@ -58,6 +58,15 @@ groups:
           summary: "{{ $labels.instance }} reports the problem {{ $labels.cause }}"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoPeerUnreachable
+        expr: sum by (job, peer) (rialto_peer_unreachable) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "a voter cannot reach the Raft port of {{ $labels.peer }}"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoFollowerLags
         expr: rialto_follower_lag_entries > 1000
         for: 2m

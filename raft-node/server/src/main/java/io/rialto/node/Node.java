@@ -230,6 +230,8 @@ public final class Node implements AutoCloseable {
 
   private void serveClients() throws IOException {
     int port = ingress.start();
+    LOG.info("{}", BoundAddresses.describe(membership.listening()));
+    BoundAddresses.loopbackWarning(membership).ifPresent(LOG::warn);
     Member self = membership.self();
     System.out.println(
         "rialto-node " + self.id() + " serving on " + self.service().host() + ":" + port);

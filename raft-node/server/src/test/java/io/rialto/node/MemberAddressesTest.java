@@ -28,6 +28,11 @@ class MemberAddressesTest {
           .atMost(PATIENCE)
           .ignoreExceptions()
           .until(() -> cluster.status("n1").getNotReadyReasonsList().contains("starting"));
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> cluster.status("n1").getWaits(),
+              waits -> waits.contains("n2 at " + cluster.endpoint("n2") + ": connection refused"));
       cluster.start("n2");
       cluster.editOptions(option -> option.replace(right, wrong));
       cluster.start("n3");

@@ -124,7 +124,7 @@ public final class Bootstrap implements AutoCloseable {
     Optional<OtherVoter> only = OtherVoter.among(of(holders, statuses), nodeId);
     reason =
         only.flatMap(OtherVoter::objection)
-            .orElse(isNewcomer && holders.isEmpty() ? JOINING : survey.advice());
+            .orElse(peers.withErrors(isNewcomer && holders.isEmpty() ? JOINING : survey.advice()));
     if (isNewcomer) {
       holders.addAll(survey.members(Disk.OTHERS_ONLY));
       holders.removeIf(incarnations::isStranger);
@@ -198,7 +198,7 @@ public final class Bootstrap implements AutoCloseable {
       }
       boolean isMissingOthers =
           survey != null && !survey.members(Disk.BLANK).isEmpty() && !survey.canElectALeader();
-      reason = isMissingOthers ? survey.advice() : null;
+      reason = isMissingOthers ? peers.withErrors(survey.advice()) : null;
       log();
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();

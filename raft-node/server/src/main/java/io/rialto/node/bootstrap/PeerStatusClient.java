@@ -1,25 +1,33 @@
 package io.rialto.node.bootstrap;
 
+import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
+import io.rialto.node.ops.CertificateFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +43,7 @@ final class PeerStatusClient implements AutoCloseable {
   private final PeerClient peers;
   private final AddressWarnings addresses;
   private final Map<String, Member> known = new HashMap<>();
+  private final Map<String, String> errors = new TreeMap<>();
 
   PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
@@ -85,12 +94,40 @@ final class PeerStatusClient implements AutoCloseable {
                 .toList());
   }
 
-  private static Optional<NodeStatus> answer(String id, ListenableFuture<NodeStatus> asked)
+  /** A sentence for each member that has not answered the last time, with its error. */
+  String withErrors(String reason) {
+    return Stream.concat(Stream.of(reason), errors.values().stream())
+        .filter(sentence -> !sentence.isEmpty())
+        .collect(Collectors.joining(". "));
+  }
+
+  /** Without times, so that a lasting error is logged once. */
+  private static String describe(Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      return "no answer within " + Limits.ROLL_CALL_ANSWER_MILLIS_MAX + " ms";
+    }
+    if (status.getCause() == null) {
+      return Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
+    }
+    String reasons = Reasons.of(status.getCause());
+    if (reasons.contains("Connection refused")) {
+      return "connection refused";
+    }
+    return Throwables.getRootCause(failure) instanceof UnknownHostException
+        ? "the host name is unknown"
+        : CertificateFailure.of(failure).orElse(reasons);
+  }
+
+  private Optional<NodeStatus> answer(String id, ListenableFuture<NodeStatus> asked)
       throws InterruptedException {
+    errors.remove(id);
     try {
       return Optional.of(asked.get());
     } catch (ExecutionException noAnswer) {
       LOG.debug("{} does not say what it holds", id, noAnswer);
+      Member.Address address = membership.locate(known.get(id)).service();
+      errors.put(id, id + " at " + address + ": " + describe(noAnswer.getCause()));
       return Optional.empty();
     }
   }

@@ -37,6 +37,7 @@ public final class NodeMetrics {
             .with(new ProblemMetrics(node.monitor().problems()))
             .with(new LogMetrics(node))
             .with(new FollowerLag(node))
+            .with(new UnreachablePeers(node::peerLinks))
             .with(new SnapshotMetrics(node))
             .with(new BackupMetrics(node.backups()))
             .with(new ArchiveMetrics(ingress.archive()))

@@ -90,7 +90,7 @@ public record Member(String id, Address raft, Address service) {
     }
 
     /** Whether nobody reaches it from another machine. */
-    boolean isLoopback() {
+    public boolean isLoopback() {
       try {
         return InetAddress.getByName(host).isLoopbackAddress();
       } catch (UnknownHostException e) {

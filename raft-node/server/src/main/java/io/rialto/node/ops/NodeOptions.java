@@ -444,7 +444,8 @@ public final class NodeOptions {
   }
 
   private boolean isOnThisMachine() {
-    if (!Stream.concat(moveTo("n").stream(), listen("n").stream()).allMatch(Member::isOnThisMachine)) {
+    if (!Stream.concat(moveTo("n").stream(), listen("n").stream())
+        .allMatch(Member::isOnThisMachine)) {
       return false;
     }
     return join.isEmpty()
