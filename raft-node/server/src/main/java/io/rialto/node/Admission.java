@@ -49,7 +49,8 @@ final class Admission {
     var self = MemberProtos.of(membership.self());
     bootstrap = new Bootstrap(membership, options.without(), options.join(), transport);
     resources.register(bootstrap::close);
-    moved = new MovedStart(membership, transport, Feature.MEMBER_MOVES.firstFormat());
+    moved =
+        new MovedStart(membership, options.join(), transport, Feature.MEMBER_MOVES.firstFormat());
     resources.register(moved::close);
     isMoving =
         !kind.waitsForOthers()
@@ -58,6 +59,13 @@ final class Admission {
     if (isMoving) {
       moved.begin();
     }
+    raft.machine()
+        .onLeadershipChange(
+            now -> {
+              if (now.leaderId() != null) {
+                moved.leaderKnown();
+              }
+            });
     voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, transport);
     resources.register(voter::close);
     replica =

@@ -187,6 +187,53 @@ class MemberMovesTest {
   }
 
   @Test
+  void aSingleMoverWaitsForALeaderAlthoughAQuorumHasItsNewAddress() {
+    found("n1", "n2", "n3");
+    cluster.stopAll();
+    Member before = cluster.members().get(1);
+    Member target = cluster.moveTo("n2");
+    cluster.forgetMoveOption("n2");
+    cluster.editOptions(option -> option.replace(before.addresses(), target.addresses()));
+    cluster.start("n3");
+    awaitStatus("n3", status -> status.getMembersList().contains(target.toProto()));
+
+    cluster.start("n2");
+    awaitStatus("n2", status -> status.getWaits().contains("waits for a leader among n1, n3"));
+    assertThat(cluster.status("n2").getMoving()).isTrue();
+
+    cluster.start("n1");
+    cluster.awaitReady();
+    assertThat(move(target)).isPositive();
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
+  void aCopyFromTheTimeOfOneVoterWaitsForTheVotersOfItsOptions() {
+    found("n1");
+    cluster.close();
+    cluster = new NodeCluster(work, "n1", "n2", "n3");
+
+    cluster.start("n1");
+
+    awaitStatus("n1", status -> status.getWaits().contains("waits for a leader among n2, n3"));
+  }
+
+  @Test
+  void oneOfTwoVotersMovesWhenTheOtherLooksForItThere() {
+    found("n1", "n2");
+    cluster.stopAll();
+    Member before = cluster.members().get(1);
+    Member target = cluster.moveTo("n2");
+    cluster.editOptions(option -> option.replace(before.addresses(), target.addresses()));
+
+    cluster.startAll();
+    deposit();
+
+    assertThat(move(target)).isPositive();
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
   void aRenumberingIsRecordedAndOnlyAnOptionOverridesIt() {
     found("n1", "n2", "n3");
     renumber();

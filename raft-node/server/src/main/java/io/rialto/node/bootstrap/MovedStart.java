@@ -1,5 +1,6 @@
 package io.rialto.node.bootstrap;
 
+import io.grpc.ManagedChannel;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
@@ -32,12 +33,14 @@ public final class MovedStart implements AutoCloseable {
   private final Moves moves;
   private final Member self;
   private final PeerClient peers;
+  private final List<String> joinEndpoints;
   private final int firstFormat;
 
   /** The voters to ask, by id: those of this directory, and those that the others name. */
   private final Map<String, Member> asked = new TreeMap<>();
 
   private volatile boolean isWaiting;
+  private volatile boolean isRenumbering;
   private volatile boolean isClosed;
   private volatile String reason;
 
@@ -47,7 +50,9 @@ public final class MovedStart implements AutoCloseable {
   }
 
   /** Moves can be recorded from storage format {@code firstFormat} on. */
-  public MovedStart(Membership membership, Transport transport, int firstFormat) {
+  public MovedStart(
+      Membership membership, List<String> joinEndpoints, Transport transport, int firstFormat) {
+    this.joinEndpoints = joinEndpoints;
     this.firstFormat = firstFormat;
     this.membership = membership;
     this.moves = membership.moves();
@@ -66,14 +71,13 @@ public final class MovedStart implements AutoCloseable {
     Member self = membership.self();
     return moves.wasDamaged()
         || moves.home().map(home -> !home.raft().equals(self.raft())).orElse(isAsked)
-        || awaitsRecordOrFloor(membership);
+        || moves.lacksFloor(self.id())
+        || !isWhereRecorded(membership);
   }
 
-  /** A recorded move leaves no room for a start without a floor. */
-  private static boolean awaitsRecordOrFloor(Membership membership) {
+  private static boolean isWhereRecorded(Membership membership) {
     Member self = membership.self();
-    return membership.moves().lacksFloor(self.id())
-        || !membership.moves().addressOf(self.id()).orElse(self).raft().equals(self.raft());
+    return membership.moves().addressOf(self.id()).orElse(self).raft().equals(self.raft());
   }
 
   /** From now on the node's status says that it waits. */
@@ -93,7 +97,7 @@ public final class MovedStart implements AutoCloseable {
     others.forEach(this::meet);
     membership.others().forEach(this::meet);
     String logged = null;
-    while (!isClosed && !mayStart(others, floors)) {
+    while (!isClosed && !mayStart(floors)) {
       if (!reason.equals(logged)) {
         LOG.warn("{}", reason);
         logged = reason;
@@ -116,54 +120,81 @@ public final class MovedStart implements AutoCloseable {
     }
   }
 
-  private boolean mayStart(List<Member> others, FloorStore floors) throws IOException {
+  private boolean mayStart(FloorStore floors) throws IOException {
     List<NodeStatus> statuses = statuses();
+    if (asked.isEmpty()) {
+      return true;
+    }
     Optional<NodeStatus> leader =
         statuses.stream()
             .filter(status -> status.getRole() == Role.LEADER)
             .max(Comparator.comparingLong(NodeStatus::getTerm));
     if (leader.isPresent()) {
-      return tookBarrier(leader.get(), floors);
+      return tookBarrier(leader.get(), statuses, floors);
     }
-    List<NodeStatus> agreeing =
-        statuses.stream()
-            .filter(status -> others.stream().anyMatch(is -> is.id().equals(status.getNodeId())))
-            .filter(this::looksHere)
-            .toList();
-    if (others.isEmpty() && statuses.isEmpty()) {
-      return true;
-    }
-    if (awaitsRecordOrFloor(membership) || 2 * (agreeing.size() + 1) <= others.size() + 1) {
-      reason =
-          self.id()
-              + " has a new address, and waits for a leader. Start the other voters. If they cannot"
-              + " elect one without this node, renumber the cluster (docs/operating/members.md)";
+    reason =
+        self.id()
+            + " has a new address, and waits for a leader among "
+            + String.join(", ", asked.keySet())
+            + ". Start them. If they cannot elect one without this node, see"
+            + " docs/operating/members.md";
+    if (!isWhereRecorded(membership)) {
       return false;
     }
+    List<NodeStatus> agreeing = statuses.stream().filter(this::looksHere).toList();
     Optional<OtherVoter> only =
         OtherVoter.among(agreeing, self.id()).filter(other -> !other.status().getMoving());
-    if (only.isEmpty()) {
-      LOG.warn(
-          "a quorum has {} at {} by its options: it starts without a vote floor. Record the"
-              + " addresses with `rialto cluster move --keep-data`",
-          self.id(),
-          self.raft());
-      return true;
+    if (only.isPresent()) {
+      return tookFloorOf(only.get(), floors);
     }
-    Optional<Floor> floor = only.get().floor();
+    isRenumbering =
+        statuses.stream().allMatch(status -> status.getLeaderId().isEmpty())
+            && isRenumbered(agreeing);
+    if (isRenumbering) {
+      LOG.warn(
+          "a quorum has new addresses, so {} starts without a vote floor. Record them with `rialto"
+              + " cluster move --keep-data`",
+          self.id());
+    }
+    return isRenumbering;
+  }
+
+  private boolean tookFloorOf(OtherVoter only, FloorStore floors) throws IOException {
+    Optional<Floor> floor = only.floor();
     if (floor.isPresent()) {
       floors.set(floor.get());
     }
-    reason = only.get().objection().orElse(reason);
+    only.objection()
+        .ifPresent(
+            why ->
+                reason =
+                    why + ". If it waits for this node, start this one at its old address first");
     return floor.isPresent();
   }
 
+  /**
+   * Whether a quorum moves at once, so that the others could never commit a barrier. A voter that
+   * has stayed in its place counts only on the operator's word: those may yet elect a leader.
+   */
+  private boolean isRenumbered(List<NodeStatus> agreeing) {
+    boolean isForced = moves.areOverridden();
+    long others =
+        agreeing.stream().filter(it -> isForced || it.getMoving() || it.getRenumbering()).count();
+    return (isForced || (moves.inForce(self.id()).isEmpty() && !moves.wasDamaged()))
+        && 2 * (others + 1) > asked.size() + 1;
+  }
+
   /** The barrier follows the status, so the leader has committed it without the old address. */
-  private boolean tookBarrier(NodeStatus leader, FloorStore floors) throws IOException {
+  private boolean tookBarrier(NodeStatus leader, List<NodeStatus> statuses, FloorStore floors)
+      throws IOException {
     String id = leader.getNodeId();
-    boolean knowsOwnMove =
-        moves.inForce(self.id()).map(leader.getMovesList()::contains).orElse(true);
-    if (!looksHere(leader) || !knowsOwnMove) {
+    // Without a recorded move, a voter with other --members would go on counting the old process.
+    boolean isKnown =
+        moves
+            .inForce(self.id())
+            .map(leader.getMovesList()::contains)
+            .orElseGet(() -> statuses.stream().allMatch(this::looksHere));
+    if (!looksHere(leader) || !isKnown) {
       reason =
           leader.getRowForm() >= firstFormat
               ? self.id()
@@ -208,25 +239,46 @@ public final class MovedStart implements AutoCloseable {
 
   /** Of the voters that answer. */
   private List<NodeStatus> statuses() throws IOException {
+    for (String endpoint : joinEndpoints) {
+      // All the voters that this directory knows may have moved or been replaced.
+      status(endpoint);
+    }
     List<NodeStatus> statuses = new ArrayList<>();
     for (Member voter : List.copyOf(asked.values())) {
-      var channel = peers.channel(membership.locate(voter));
-      channel.resetConnectBackoff();
-      Optional<NodeStatus> status =
-          PeerClient.status(voter.id(), channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX)
-              .filter(told -> PeerClient.isFrom(told, membership.cluster(), voter.id()));
-      if (status.isPresent() && !isClosed) {
-        statuses.add(status.get());
-        moves.learn(status.get().getMovesList());
-        status.get().getMembersList().stream().map(Member::of).forEach(this::meet);
-      }
+      status(membership.locate(voter).service().toString())
+          .filter(told -> told.getNodeId().equals(voter.id()))
+          .ifPresent(statuses::add);
     }
     return statuses;
+  }
+
+  /** Empty unless a node of this cluster answers. Learns the moves and voters that it knows. */
+  private Optional<NodeStatus> status(String endpoint) throws IOException {
+    ManagedChannel channel = peers.channel(endpoint);
+    channel.resetConnectBackoff();
+    Optional<NodeStatus> status =
+        PeerClient.status(endpoint, channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX)
+            .filter(told -> !isClosed && membership.cluster().includes(told));
+    if (status.isPresent()) {
+      moves.learn(status.get().getMovesList());
+      status.get().getMembersList().stream().map(Member::of).forEach(this::meet);
+    }
+    return status;
   }
 
   /** Whether this node has data, and has not started Ratis because it has moved. Any thread. */
   public boolean isWaiting() {
     return isWaiting;
+  }
+
+  /** Whether it has started without a floor, as one of a quorum with new addresses. Any thread. */
+  public boolean isRenumbering() {
+    return isRenumbering;
+  }
+
+  /** The cluster has had a leader since, so whoever moves now can get a barrier. Any thread. */
+  public void leaderKnown() {
+    isRenumbering = false;
   }
 
   /** What it waits for; null if nothing. Any thread. */

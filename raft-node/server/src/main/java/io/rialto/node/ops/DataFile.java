@@ -26,6 +26,7 @@ public enum DataFile {
   QUOTE_KEYS("quote-keys"),
   ADMISSION("admission", FIXED),
   ADDRESSES("addresses"),
+  HAS_ADDRESSES("has-addresses"),
 
   LIVE("live", SET_ASIDE),
   LIVE_POINTER("live/<group>/LIVE"),

@@ -1,6 +1,7 @@
 package io.rialto.node.ops;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.KnownAddresses;
 import io.rialto.proto.cluster.MemberMove;
@@ -52,6 +53,8 @@ public final class Moves {
       wasDamaged = stored.isEmpty();
       // A restore or a recovery gives the cluster a new id.
       known = stored.filter(own -> own.getClusterId().equals(clusterId)).orElse(known);
+    } else {
+      wasDamaged = Files.exists(DataFile.HAS_ADDRESSES.in(directory));
     }
     listeners.forEach(Runnable::run);
   }
@@ -82,7 +85,9 @@ public final class Moves {
     return file;
   }
 
-  /** Whether the file was damaged at the start, so that this node may have forgotten moves. */
+  /**
+   * Whether the file was damaged or lost at the start, so that this node may have forgotten moves.
+   */
   public synchronized boolean wasDamaged() {
     return wasDamaged;
   }
@@ -100,6 +105,13 @@ public final class Moves {
   /** By id, with those that are overridden. */
   public List<MemberMove> all() {
     return known.getMovesList().stream().filter(this::isOfThisCluster).toList();
+  }
+
+  /**
+   * The same list until it changes. It may have moves of another incarnation, which nobody takes.
+   */
+  public List<MemberMove> stored() {
+    return known.getMovesList();
   }
 
   /** The member's latest move, whether it is overridden or not. */
@@ -183,9 +195,13 @@ public final class Moves {
 
   private void store(KnownAddresses.Builder next) throws IOException {
     KnownAddresses built = next.setClusterId(clusterId).build();
-    // A damaged file stays until the node has settled, so that a restart still finds it damaged.
+    // Until the node has settled, a restart must find the damage again.
     if (file.isPresent() && (built.hasHome() || !wasDamaged)) {
       file.get().write(withChecksum(built.toByteArray()));
+      Path witness = DataFile.HAS_ADDRESSES.in(file.get().path().getParent());
+      if (Files.notExists(witness)) {
+        DurableFiles.write(witness, "");
+      }
     }
     known = built;
   }

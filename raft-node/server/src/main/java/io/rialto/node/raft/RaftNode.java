@@ -181,6 +181,7 @@ public final class RaftNode implements AutoCloseable {
         new FloorGossip(
             log.getParent(),
             membership.self(),
+            membership::members,
             safety.votes(),
             this::division,
             incarnations::mayBeLeftOver,

@@ -93,6 +93,16 @@ class MovesTest {
   }
 
   @Test
+  void aLostFileCountsAsDamaged() throws IOException {
+    assertThat(start("test").moves().wasDamaged()).isFalse();
+    start("test").moves().learn(List.of(move(AT_C, 10)));
+
+    Files.delete(DataFile.ADDRESSES.in(directory));
+
+    assertThat(start("test").moves().wasDamaged()).isTrue();
+  }
+
+  @Test
   void everyFlippedBitAndEveryCutIsFoundUntilTheDirectoryHasSettled() throws IOException {
     start("test").moves().learn(List.of(move(AT_C, 10)));
     Path file = DataFile.ADDRESSES.in(directory);

@@ -461,6 +461,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setHost(host.read())
             .setAdvertised(membership.self().toProto())
             .addAllMoves(membership.moves().all())
+            .setRenumbering(movedStart.isRenumbering())
             .setOverridesMoves(membership.moves().areOverridden())
             .addAllPeerLinks(node.peerLinks())
             .addAllRefusedPeers(RefusedPeers.of(transport, membership))

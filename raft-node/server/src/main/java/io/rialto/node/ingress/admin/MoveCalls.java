@@ -69,19 +69,23 @@ final class MoveCalls implements AutoCloseable {
     Member current = requireMovable(target);
     NodeStatus there = requireItselfAt(target);
     boolean needsFloor = membership.has(id) && !current.raft().equals(target.raft());
-    requireNoOtherProcess(current, there, needsFloor);
     Optional<Member> recorded =
         membership.moves().recorded(id).map(move -> Member.of(move.getMember()));
     Optional<Member> logged = node.loggedAddresses(id);
+    List<Member> formers =
+        Stream.of(Optional.of(current), recorded, logged)
+            .flatMap(Optional::stream)
+            .distinct()
+            .toList();
+    formers.forEach(former -> requireNoOtherProcess(former, there));
+    if (needsFloor) {
+      requireOutOfRaft(current, there);
+    }
     if (current.equals(target) && recorded.or(() -> logged).equals(Optional.of(target))) {
       return MoveMemberReply.getDefaultInstance();
     }
     requireReachedByAll(target, there, needsFloor);
-    node.storage()
-        .floors()
-        .follow(
-            target,
-            Stream.of(Optional.of(current), recorded, logged).flatMap(Optional::stream).toList());
+    node.storage().floors().follow(target, formers);
     sequencer
         .log(
             MemberMove.newBuilder()
@@ -150,18 +154,25 @@ final class MoveCalls implements AutoCloseable {
     return there;
   }
 
-  private void requireNoOtherProcess(Member current, NodeStatus there, boolean needsFloor) {
-    String id = current.id();
-    String stop = "another process still answers as " + id + " at ";
+  private void requireNoOtherProcess(Member former, NodeStatus there) {
     boolean isAnother =
-        status(current)
-            .filter(old -> PeerClient.isFrom(old, membership.cluster(), id))
+        status(former)
+            .filter(old -> PeerClient.isFrom(old, membership.cluster(), former.id()))
             .filter(old -> !old.getAdvertised().equals(there.getAdvertised()))
             .isPresent();
     if (isAnother) {
-      throw refusal(stop + current.service() + ": stop it first");
+      throw refusal(stillAnswers(former.id(), former.service()));
     }
-    if (needsFloor && !there.getMoving()) {
+  }
+
+  private static String stillAnswers(String id, Member.Address address) {
+    return "another process still answers as " + id + " at " + address + ": stop it first";
+  }
+
+  /** Neither process may take part, since the new one has yet to take its floor. */
+  private void requireOutOfRaft(Member current, NodeStatus there) {
+    String id = current.id();
+    if (!there.getMoving()) {
       throw refusal(
           id
               + " takes part already, but "
@@ -171,12 +182,11 @@ final class MoveCalls implements AutoCloseable {
               + ": correct the --members of "
               + membership.nodeId());
     }
-    if (needsFloor
-        && node.peerLinks().stream()
-            .anyMatch(link -> link.getNodeId().equals(id) && link.getReached())) {
+    if (node.peerLinks().stream()
+        .anyMatch(link -> link.getNodeId().equals(id) && link.getReached())) {
       // The latest check may be from just before its stop.
       throw Status.UNAVAILABLE
-          .withDescription(stop + current.raft() + ": stop it first")
+          .withDescription(stillAnswers(id, current.raft()))
           .asRuntimeException();
     }
   }

@@ -40,8 +40,10 @@ public final class MoveGossip implements ServerInterceptor {
   private final Moves moves;
   private final FailStop failStop;
 
-  /** Empty while there are no moves. */
-  private volatile ByteString encoded = ByteString.EMPTY;
+  /** The bytes are empty while there are no moves. */
+  private record Encoded(List<MemberMove> moves, ByteString bytes) {}
+
+  private volatile Encoded encoded = new Encoded(List.of(), ByteString.EMPTY);
 
   /** The last moves that were received. They may be fewer than the known ones. */
   private volatile ByteString accepted = ByteString.EMPTY;
@@ -60,18 +62,23 @@ public final class MoveGossip implements ServerInterceptor {
   /** Comes before Ratis starts. {@code reconnect} runs after each change, and must not block. */
   public void start(Runnable reconnect) {
     ownAtStart = moves.inForce(membership.nodeId());
-    encode();
     moves.onChange(
         () -> {
-          encode();
           haltIfLeftBehind();
           reconnect.run();
         });
   }
 
-  private void encode() {
-    byte[] all = KnownAddresses.newBuilder().addAllMoves(moves.all()).build().toByteArray();
-    encoded = ByteString.copyFrom(all);
+  /** Looks each time: a request must have every move that this node's status has shown. */
+  private ByteString encode() {
+    List<MemberMove> all = moves.stored();
+    Encoded latest = encoded;
+    if (!latest.moves().equals(all)) {
+      byte[] bytes = KnownAddresses.newBuilder().addAllMoves(all).build().toByteArray();
+      latest = new Encoded(all, ByteString.copyFrom(bytes));
+      encoded = latest;
+    }
+    return latest.bytes();
   }
 
   /** Only the directory that waited at the new address has the floor that a move asks for. */
@@ -146,7 +153,7 @@ public final class MoveGossip implements ServerInterceptor {
 
   @SuppressWarnings("unchecked")
   <Q> Q withMoves(Q request) {
-    ByteString all = encoded;
+    ByteString all = encode();
     if (all.isEmpty()) {
       return request;
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -48,6 +49,7 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
 
   private final Path group;
   private final Member self;
+  private final Supplier<List<Member>> voters;
   private final KnownFloors known;
   private final VoteFloor votes;
   private final CheckedSupplier<RaftServer.Division, IOException> division;
@@ -61,11 +63,13 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
 
   /**
    * @param group Ratis' directory within the data directory
+   * @param voters at the addresses that this node uses
    * @param mayBeLeftOver see {@code IncarnationCheck.mayBeLeftOver}
    */
   public FloorGossip(
       Path group,
       Member self,
+      Supplier<List<Member>> voters,
       VoteFloor votes,
       CheckedSupplier<RaftServer.Division, IOException> division,
       Predicate<Message> mayBeLeftOver,
@@ -73,6 +77,7 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
       throws IOException {
     this.group = group;
     this.self = self;
+    this.voters = voters;
     this.votes = votes;
     this.division = division;
     this.mayBeLeftOver = mayBeLeftOver;
@@ -104,6 +109,12 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
                 .setNodeId(voter.getId().toString())
                 .setRaftEndpoint(voter.getAddress())
                 .build());
+        // It may have moved since it got its address in the configuration.
+        voters.get().stream()
+            .filter(now -> now.id().equals(voter.getId().toString()))
+            .map(
+                now -> floor.toBuilder().setNodeId(now.id()).setRaftEndpoint(now.raft().toString()))
+            .forEach(moved -> floors.add(moved.build()));
       }
     }
     known.add(floors);

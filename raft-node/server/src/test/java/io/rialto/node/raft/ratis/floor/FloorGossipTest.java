@@ -33,7 +33,8 @@ class FloorGossipTest {
     DurableFiles.write(new KnownFloors(directory).file().path(), "garbled");
 
     try (VoteFloor votes = new VoteFloor(directory, null, null)) {
-      FloorGossip gossip = new FloorGossip(directory, SELF, votes, null, request -> false, null);
+      FloorGossip gossip =
+          new FloorGossip(directory, SELF, List::of, votes, null, request -> false, null);
       votes.open(Optional.empty(), 5);
 
       assertThat(votes.floor()).contains(TermIndex.valueOf(5, Long.MAX_VALUE));
@@ -52,7 +53,7 @@ class FloorGossipTest {
     vote.getServerRequestBuilder()
         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(StoredReplica.groupId(cluster)));
     Path group = StoredReplica.group(directory, "own");
-    FloorGossip gossip = new FloorGossip(group, SELF, null, null, request -> false, null);
+    FloorGossip gossip = new FloorGossip(group, SELF, List::of, null, null, request -> false, null);
 
     assertThat(gossip.refusal(FloorGossip.with(sent.encoded(), vote.build()))).isEmpty();
 
@@ -67,7 +68,8 @@ class FloorGossipTest {
     floors.add(List.of(NodeFloor.newBuilder().setNodeId("n3").setTerm(7).setLogIndex(9).build()));
     Path group = StoredReplica.group(directory, "rialto");
     Member self = Member.parseAll("n1=h:1/h:2").get(0);
-    FloorGossip gossip = new FloorGossip(group, self, null, null, node(own)::mayBeLeftOver, null);
+    FloorGossip gossip =
+        new FloorGossip(group, self, List::of, null, null, node(own)::mayBeLeftOver, null);
     Message vote = sent(RequestVoteRequestProto.getDefaultInstance(), sender, other);
 
     assertThat(gossip.refusal(FloorGossip.with(floors.encoded(), vote))).isEmpty();
