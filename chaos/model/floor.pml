@@ -8,6 +8,7 @@
  * that has lost its data since.
  *
  * Bounds: NODES, FOUNDERS, TERMS, ENTRIES, CHANGES, WIPES, TEARS. Each NO_* macro removes one guard.
+ * With MOVER, that node moves as in docs/concepts/moves.md, and the last node is its new process.
  */
 
 #define EMPTY 0 /* The root of the tree: the log without entries. */
@@ -52,6 +53,24 @@ byte stoppedAt[NODES];    /* While Ratis waits for a floor: the newest entry whe
 byte changes, wipes, tears;
 byte stranger = NOBODY;   /* The node at whose address a process with another id listens. */
 
+#ifdef MOVER
+#define COPY (NODES - 1)
+#define WAITS 255 /* As stoppedAt: no entry ends this wait by itself. */
+short moveEntries; /* The entries that record the move. */
+byte knowsMove;    /* The nodes that have stored it. */
+byte statusAt;     /* When the copy saw the move in a leader's status: the newest entry, */
+byte statusTerm;   /* and that leader's term. */
+
+/* Configurations, votes and acknowledgements name members. Two processes are one of them. */
+#define ID(n) ((n) == COPY -> MOVER : (n))
+#define IS_MEMBER(n) ((n) != COPY)
+#define CALLS(sender, n) (ID(n) != ID(sender) && (ID(n) != MOVER || ((n) == COPY) == HAS(knowsMove, sender)))
+#else
+#define ID(n) (n)
+#define IS_MEMBER(n) true
+#define CALLS(sender, n) true
+#endif
+
 hidden byte e, k, best, asked, hasCopy, allAnswer;
 hidden short held;
 
@@ -60,7 +79,7 @@ hidden short held;
 #define COMPLETE(n) (floor[n] == 0 && tornFloor[n] == 0)
 #define MEMBERS(n) (voters[log[n]] | oldVoters[log[n]])
 #define SETTLED(n) (oldVoters[log[n]] == 0)
-#define STAYS(n) HAS(voters[log[n]], n)
+#define STAYS(n) HAS(voters[log[n]], ID(n))
 #define UNSENT(from, to) (path[log[from]] & ~path[log[to]])
 
 /* The guards. */
@@ -134,6 +153,20 @@ hidden short held;
 #define STRANGER_COUNTS false
 #endif
 
+#ifdef NO_SWITCH_GUARD
+#define HAS_SWITCHED(leader) true
+#else
+#define HAS_SWITCHED(leader) HAS(knowsMove, leader)
+#endif
+
+/* Every request carries the moves that its sender knows. */
+inline hear(n, sender) {
+#if defined(MOVER) && !defined(NO_GOSSIP_GUARD)
+  knowsMove = knowsMove | (HAS(knowsMove, sender) << n);
+#endif
+  skip
+}
+
 /* Raft. */
 
 inline stepDown(n) {
@@ -196,7 +229,7 @@ inline append(leader, now, before) {
   position[newest] = POSITION(term[leader], INDEX_OF(END(leader)) + 1);
   voters[newest] = now;
   oldVoters[newest] = before;
-  acks[newest] = ONLY(leader);
+  acks[newest] = ONLY(ID(leader));
   write(leader, newest);
   printf("n%d writes entry %d in term %d; voters %d, old voters %d\n", leader + 1, newest, term[leader], voters[newest], oldVoters[newest]);
   checkLogMatching(newest);
@@ -204,7 +237,7 @@ inline append(leader, now, before) {
 }
 
 /* Ratis lets a sole voter that is adding a second one win without that one's vote. */
-#define WINS_ALONE(n) (oldVoters[log[n]] == ONLY(n) && HAS(voters[log[n]], n))
+#define WINS_ALONE(n) (oldVoters[log[n]] == ONLY(ID(n)) && STAYS(n))
 
 inline leadIfElected(n) {
   if
@@ -219,12 +252,12 @@ inline leadIfElected(n) {
 /* A voter that is being removed stands too. As a leader it writes one entry, and commits nothing. */
 inline stand(n) {
   d_step {
-    RUNS(n) && MAY_STAND(n) && HAS(MEMBERS(n), n) && term[n] < TERMS && newest < ENTRIES ->
+    RUNS(n) && MAY_STAND(n) && HAS(MEMBERS(n), ID(n)) && term[n] < TERMS && newest < ENTRIES ->
     stepDown(n);
     term[n]++;
     role[n] = CANDIDATE;
-    votedFor[n] = n;
-    votes[n] = ONLY(n);
+    votedFor[n] = ID(n);
+    votes[n] = ONLY(ID(n));
     printf("n%d stands in term %d\n", n + 1, term[n]);
     leadIfElected(n)
   }
@@ -233,12 +266,13 @@ inline stand(n) {
 /* The voter does not ask whether the candidate is a member. */
 inline vote(n, candidate) {
   d_step {
-    RUNS(n) && role[candidate] == CANDIDATE && HAS(MEMBERS(candidate) & ~votes[candidate], n) && newest < ENTRIES &&
-    (term[n] < term[candidate] || (term[n] == term[candidate] && (votedFor[n] == NOBODY || votedFor[n] == candidate))) &&
+    RUNS(n) && role[candidate] == CANDIDATE && HAS(MEMBERS(candidate) & ~votes[candidate], ID(n)) && CALLS(candidate, n) && newest < ENTRIES &&
+    (term[n] < term[candidate] || (term[n] == term[candidate] && (votedFor[n] == NOBODY || votedFor[n] == ID(candidate)))) &&
     END(candidate) >= END(n) && REACHES_FLOOR(candidate, n) ->
     adoptTerm(n, term[candidate]);
-    votedFor[n] = candidate;
-    votes[candidate] = votes[candidate] | ONLY(n);
+    hear(n, candidate);
+    votedFor[n] = ID(candidate);
+    votes[candidate] = votes[candidate] | ONLY(ID(n));
     printf("n%d votes for n%d\n", n + 1, candidate + 1);
     leadIfElected(candidate)
   }
@@ -257,7 +291,8 @@ inline command(n) {
 /* Adds the other node, or removes it. A leader hands over before it is removed. */
 inline beginChange(n, other) {
   d_step {
-    role[n] == LEADER && newest < ENTRIES && changes < CHANGES && SETTLED(n) && ALL_COMMITTED(n) ->
+    role[n] == LEADER && newest < ENTRIES && changes < CHANGES && SETTLED(n) && ALL_COMMITTED(n) &&
+    IS_MEMBER(other) && other != ID(n) ->
     changes++;
     append(n, voters[log[n]] ^ ONLY(other), voters[log[n]])
   }
@@ -273,7 +308,7 @@ inline endChange(n) {
 inline acknowledge(n, leader, entry) {
   if
   :: TERM_OF(position[entry]) == term[leader] && !HAS(path[committed], entry) ->
-    acks[entry] = acks[entry] | ONLY(n);
+    acks[entry] = acks[entry] | ONLY(ID(n));
     commit(leader)
   :: else
   fi
@@ -287,8 +322,10 @@ inline liftReachedFloors(n) {
 /* Takes the first entry of the leader's that the node lacks, in place of any that conflict. */
 inline follow(n, leader) {
   d_step {
-    RUNS(n) && role[leader] == LEADER && term[leader] >= term[n] && HAS(MEMBERS(leader), n) && UNSENT(leader, n) != 0 ->
+    RUNS(n) && role[leader] == LEADER && term[leader] >= term[n] && HAS(MEMBERS(leader), ID(n)) && CALLS(leader, n) &&
+    UNSENT(leader, n) != 0 ->
     adoptTerm(n, term[leader]);
+    hear(n, leader);
     e = 1;
     do
     :: HAS(UNSENT(leader, n), e) -> break
@@ -426,6 +463,73 @@ inline strangerFollows(n, leader) {
   }
 }
 
+#ifdef MOVER
+/* A move. The old process goes on as it was: it never hears of the move, which would only stop it. */
+
+#define IS_COPIED (log[COPY] != EMPTY)
+
+/* The copy is as stale as the old process's later steps make it. */
+inline copyDirectory(n) {
+  d_step {
+    n == COPY && !IS_COPIED ->
+    log[n] = log[MOVER];
+    term[n] = term[MOVER];
+    votedFor[n] = votedFor[MOVER];
+    printf("n%d is a copy of n%d, and waits at a new address\n", n + 1, MOVER + 1)
+  }
+}
+
+/* The operator repeats the order until it is committed. */
+inline recordMove(n) {
+  d_step {
+    role[n] == LEADER && STAYS(n) && ID(n) != MOVER && newest < ENTRIES && IS_COPIED && (moveEntries & path[log[n]]) == 0 ->
+    moveEntries = moveEntries | ONLY(newest + 1);
+    printf("n%d records the move\n", n + 1);
+    append(n, voters[log[n]], oldVoters[log[n]])
+  }
+}
+
+/* From its log, from a status, or from a request that it refuses: at any time after the commit. */
+inline learnMove(n) {
+  d_step {
+    n != MOVER && !HAS(knowsMove, n) && (moveEntries & path[committed]) != 0 && RUNS(n) ->
+    knowsMove = knowsMove | ONLY(n);
+    printf("n%d learns of the move\n", n + 1)
+  }
+}
+
+inline showStatus(n) {
+  d_step {
+    role[n] == LEADER && n != MOVER && HAS_SWITCHED(n) && IS_COPIED && stoppedAt[COPY] == WAITS && term[n] > statusTerm ->
+    statusAt = newest;
+    statusTerm = term[n];
+    printf("n%d shows its status to n%d\n", n + 1, COPY + 1)
+  }
+}
+
+#ifdef NO_MOVE_FLOOR_GUARD
+#define HAS_BARRIER (statusTerm != 0)
+#define MOVE_FLOOR 0
+#else
+#define HAS_BARRIER (committed > statusAt && TERM_OF(position[committed]) == statusTerm)
+#define MOVE_FLOOR position[committed]
+#endif
+
+inline startMoved(n) {
+  d_step {
+    n == COPY && stoppedAt[n] == WAITS && HAS_BARRIER ->
+    statusTerm = (statusTerm > term[n] -> statusTerm : term[n]);
+    adoptTerm(n, statusTerm);
+    floor[n] = MOVE_FLOOR;
+    knowsMove = knowsMove | ((moveEntries & path[committed]) != 0 -> ONLY(n) : 0);
+    stoppedAt[n] = 0;
+    statusAt = 0;
+    statusTerm = 0;
+    printf("n%d starts with the floor (%d, %d)\n", n + 1, TERM_OF(floor[n]), INDEX_OF(floor[n]))
+  }
+}
+#endif
+
 #define SELF (_pid - 1)
 #define WITH(step) \
   :: vote(SELF, (SELF + step) % NODES) \
@@ -449,6 +553,13 @@ end:
   :: tear(SELF, 4)
   :: askAllVoters(SELF)
   :: strangerComesOrGoes(SELF)
+#ifdef MOVER
+  :: copyDirectory(SELF)
+  :: recordMove(SELF)
+  :: learnMove(SELF)
+  :: showStatus(SELF)
+  :: startMoved(SELF)
+#endif
   WITH(1)
   WITH(2)
 #if NODES > 3
@@ -456,6 +567,9 @@ end:
 #endif
 #if NODES > 4
   WITH(4)
+#endif
+#if NODES > 5
+  WITH(5)
 #endif
   od
 }
@@ -467,6 +581,9 @@ init {
     position[1] = POSITION(1, 1);
     voters[1] = ONLY(FOUNDERS) - 1;
     role[0] = LEADER;
+#ifdef MOVER
+    stoppedAt[COPY] = WAITS;
+#endif
     byte n;
     for (n : 0 .. NODES - 1) {
       log[n] = (n < FOUNDERS -> 1 : EMPTY);
