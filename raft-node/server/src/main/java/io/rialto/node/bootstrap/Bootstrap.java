@@ -194,6 +194,9 @@ public final class Bootstrap implements AutoCloseable {
         Map<String, Optional<NodeStatus>> statuses = peers.statuses();
         // No leader tells a process that its member has moved on without it.
         peers.learnMoves(statuses.values());
+        if (membership.moves().home().isPresent()) {
+          peers.learnMoves(peers.statusesOfLaterVoters());
+        }
         survey = survey(statuses, Disk.HOLDS_DATA);
       }
       boolean isMissingOthers =

@@ -17,6 +17,7 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import java.io.IOException;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -81,6 +82,19 @@ final class PeerStatusClient implements AutoCloseable {
 
   private ManagedChannel channel(Member member) {
     return peers.channel(membership.locate(member));
+  }
+
+  /** The statuses of the voters that have joined since the start, as far as the log names them. */
+  List<Optional<NodeStatus>> statusesOfLaterVoters() {
+    List<Optional<NodeStatus>> statuses = new ArrayList<>();
+    for (Member voter : membership.others()) {
+      if (!known.containsKey(voter.id())) {
+        ManagedChannel channel = channel(voter);
+        channel.resetConnectBackoff();
+        statuses.add(PeerClient.status(voter.id(), channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX));
+      }
+    }
+    return statuses;
   }
 
   /** Stores the moves that these nodes know of, as far as they are of this cluster. */
