@@ -143,7 +143,7 @@ public final class ClusterLayout {
   }
 
   /** Under which names or addresses nodes and the quote proxy are called. */
-  private static Set<String> hosts(ClusterFile file) {
+  static Set<String> hosts(ClusterFile file) {
     Set<String> hosts = new TreeSet<>();
     for (ClusterFile.Node node : file.nodes()) {
       hosts.add(host(node.endpoint()));

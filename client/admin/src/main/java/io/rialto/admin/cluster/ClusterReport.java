@@ -128,6 +128,11 @@ public record ClusterReport(
       return status.<List<String>>map(NodeStatus::getNotReadyReasonsList).orElse(List.of());
     }
 
+    /** Whether it waits at a new address. It then knows neither its term nor its log. */
+    public boolean isMoving() {
+      return status.map(NodeStatus::getMoving).orElse(false);
+    }
+
     public boolean ready() {
       return status.map(NodeStatus::getReady).orElse(false);
     }
@@ -169,11 +174,25 @@ public record ClusterReport(
         .toList();
   }
 
+  /** Whether the summary names this node as one that is not healthy. */
+  public boolean isSick(Node node) {
+    return isForeign(node)
+        || node.isMoving()
+        || node.status().filter(status -> status.getProblemsCount() > 0).isPresent()
+        || peers().statuses().stream().flatMap(peers()::blamedBy).anyMatch(node.id()::equals);
+  }
+
+  /** What to do if the findings suggest that an address has changed. */
+  public Optional<String> addressAdvice() {
+    return peers().addressAdvice();
+  }
+
   /** What may be a mistake, but does not by itself make the cluster unhealthy. */
   public List<String> warnings() {
     return Stream.of(
             fullDisk.stream(),
             peers().addressWarnings().stream(),
+            peers().overrideWarnings().stream(),
             peers().certificateWarnings().stream(),
             nodes.stream()
                 .filter(Node::distant)
@@ -274,7 +293,11 @@ public record ClusterReport(
       return new ClusterReport(
           file.clusterId(),
           NodeStatuses.readyLeader(answers),
-          answers.values().stream().mapToLong(NodeStatus::getTerm).max().orElse(0),
+          answers.values().stream()
+              .filter(status -> !status.getMoving())
+              .mapToLong(NodeStatus::getTerm)
+              .max()
+              .orElse(0),
           hashes,
           nodes,
           service(file.quoteProxy(), ProcessCluster.QUOTE_PROXY, cluster),
@@ -316,7 +339,10 @@ public record ClusterReport(
         cluster.filter(own -> own.isPaused(node.id())).isPresent(),
         status,
         Optional.ofNullable(round.failures().get(node.id())),
-        status.map(answer -> applied - answer.getAppliedLogIndex()).orElse(0L),
+        status
+            .filter(answer -> !answer.getMoving())
+            .map(answer -> applied - answer.getAppliedLogIndex())
+            .orElse(0L),
         node.log());
   }
 

@@ -92,6 +92,10 @@ public final class DistantMembers {
             Optional.of(NodeIds.successor(id)),
             address,
             NodeStatuses.isReadReplica(id, statusBefore));
+    try (NodeStatuses statuses = new NodeStatuses(with(successor), discovered)) {
+      Duration checks = patience.isZero() ? ClusterLimits.STATUS_MAX : ClusterLimits.LEADER_MAX;
+      SuccessorCheck.require(successor.id(), id, statuses, checks);
+    }
     try (NodeOrders orders = new NodeOrders(with(successor), discovered, reached)) {
       orders.removeMember(id, true);
     }

@@ -162,12 +162,34 @@ public final class MemberChanges {
 
   /**
    * Puts a new node in the place of one that may be lost: on an empty disk, at another address. It
-   * votes before the other one goes.
+   * votes, and reaches the other voters, before the other one goes.
    *
    * @param address as {@link #add(String, Optional)} takes it
    * @return the new node's id
    */
   public String replace(String id, Optional<String> address)
+      throws ClusterException, InterruptedException {
+    Optional<String> waiting =
+        cluster.nodes().stream()
+            .filter(other -> NodeIds.succeeds(other, id) && cluster.isRunning(other))
+            .filter(other -> address.map(addressOf(other)::equals).orElse(true))
+            .findAny();
+    if (waiting.isPresent()) {
+      cluster.awaitVote(waiting.get());
+    }
+    String successor = waiting.isPresent() ? waiting.get() : addSuccessor(id, address);
+    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      SuccessorCheck.require(successor, id, statuses, ClusterLimits.LEADER_MAX);
+    }
+    remove(id, true);
+    return successor;
+  }
+
+  private String addressOf(String id) {
+    return MoveOrders.addresses(MoveOrders.memberOf(cluster.file().node(id)));
+  }
+
+  private String addSuccessor(String id, Optional<String> address)
       throws ClusterException, InterruptedException {
     String successor = NodeIds.successor(id);
     while (cluster.hadNode(successor)) {
@@ -178,7 +200,6 @@ public final class MemberChanges {
     } else {
       add(successor, address);
     }
-    remove(id, true);
     return successor;
   }
 }

@@ -45,7 +45,7 @@ public final class NodeOrders implements AutoCloseable {
     this.client = RialtoClient.connectFailFast(options.withDeadline(ClusterLimits.ORDER_MAX));
   }
 
-  private static ClientOptions options(ClusterFile cluster) throws ClusterException {
+  static ClientOptions options(ClusterFile cluster) throws ClusterException {
     try {
       return LogInFile.options(cluster);
     } catch (IOException unreadable) {

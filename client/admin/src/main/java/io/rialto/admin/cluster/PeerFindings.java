@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What shows only when the statuses of the nodes that answer are compared. */
 record PeerFindings(List<NodeStatus> statuses) {
@@ -34,6 +35,46 @@ record PeerFindings(List<NodeStatus> statuses) {
                             link.getRaftEndpoint(),
                             link.getError()))
                     .build())
+        .toList();
+  }
+
+  /**
+   * The nodes that a node's failed checks make unhealthy. If it is ready and the peer is not, the
+   * peer is the one that is cut off.
+   */
+  Stream<String> blamedBy(NodeStatus node) {
+    return node.getPeerLinksList().stream()
+        .filter(link -> !link.getError().isEmpty() && runs(link.getNodeId()))
+        .map(PeerLink::getNodeId)
+        .map(peer -> node.getReady() && !isReady(peer) ? peer : node.getNodeId());
+  }
+
+  private boolean isReady(String id) {
+    return statuses.stream().anyMatch(node -> node.getNodeId().equals(id) && node.getReady());
+  }
+
+  /** What to do if a running peer is unreachable and the nodes disagree about an address. */
+  Optional<String> addressAdvice() {
+    if (addressWarnings().isEmpty()
+        || statuses.stream().allMatch(node -> unreachableFrom(node).isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        statuses.stream().anyMatch(node -> node.getRowForm() >= MoveOrders.FORMAT)
+            ? "Correct any wrong --members. If addresses have changed, `cluster move --keep-data`"
+                + " records them (docs/operating/members.md#addresses)."
+            : "If addresses have changed, correct --members (" + MoveOrders.OLDER_FORMATS + ").");
+  }
+
+  /** One sentence for each node that ignores recorded moves. */
+  List<String> overrideWarnings() {
+    return statuses.stream()
+        .filter(NodeStatus::getOverridesMoves)
+        .map(
+            node ->
+                node.getNodeId()
+                    + " runs with --override-moves: record the addresses with `cluster move"
+                    + " --keep-data`, and restart it without that option")
         .toList();
   }
 

@@ -47,6 +47,7 @@ public final class ProcessCluster implements Cluster {
   private final Map<String, List<String>> serviceOptions = new HashMap<>();
   private List<String> nodeOptions = List.of();
   private boolean stopped;
+  private boolean overridesMoves;
 
   private ProcessCluster(
       Path directory,
@@ -307,15 +308,36 @@ public final class ProcessCluster implements Cluster {
   }
 
   private void startNodes(Runnable meanwhile) throws ClusterException, InterruptedException {
-    for (String node : nodes()) {
-      launchIfDown(node);
-    }
+    launchVoters();
     meanwhile.run();
     awaitMembers();
     remember(true);
     for (String replica : readReplicas()) {
       startReadReplica(replica);
     }
+  }
+
+  /** After an interrupted move, or with a recreated file, the log may have other addresses. */
+  private synchronized void launchVoters() throws ClusterException {
+    overridesMoves = StoredMoves.contradict(file);
+    try {
+      for (String node : nodes()) {
+        launchIfDown(node);
+      }
+      if (overridesMoves) {
+        progress.accept(
+            "the log lacks addresses of cluster.json: ./rialto cluster move --keep-data records"
+                + " them");
+      }
+    } finally {
+      overridesMoves = false;
+    }
+  }
+
+  /** Gives a stopped node other addresses from its next start on. */
+  synchronized void setAddresses(ClusterFile.Node moved) throws ClusterException {
+    file = file.withNode(moved);
+    remember(ledger.bootstrapped());
   }
 
   /** The cluster serves without it, so its failure is only reported. */
@@ -485,8 +507,21 @@ public final class ProcessCluster implements Cluster {
     command.addAll(program);
     command.addAll(
         allNodes().contains(member) ? nodeOptions : serviceOptions.getOrDefault(member, List.of()));
+    command.addAll(moveOptions(member));
     command.addAll(new HealthPorts(directory).options(member, file));
     return command;
+  }
+
+  /** Without these, a node that has moved would start where its log last had it. */
+  private List<String> moveOptions(String member) {
+    if (overridesMoves) {
+      return List.of("--override-moves");
+    }
+    if (!allNodes().contains(member) || !StoredMoves.areKeptBy(file.node(member))) {
+      return List.of();
+    }
+    ClusterFile.Node node = file.node(member);
+    return List.of("--move-to", site.raftEndpoint(member, node) + "/" + node.endpoint());
   }
 
   private synchronized void remember(boolean bootstrapped) throws ClusterException {

@@ -250,7 +250,10 @@ public final class Programs {
   List<String> newcomer(ClusterFile cluster, ClusterFile.Node node, NodeRuntime runtime) {
     List<String> command = new ArrayList<>(java.nodeCommand(runtime, nodeJar));
     command.addAll(List.of("node", "--id", node.id(), "--data", node.data()));
-    command.addAll(List.of("--address", node.raftEndpoint() + "/" + node.endpoint()));
+    // A read replica that may have moved gets --move-to instead.
+    if (!StoredMoves.areKeptBy(node)) {
+      command.addAll(List.of("--address", node.raftEndpoint() + "/" + node.endpoint()));
+    }
     command.addAll(List.of("--join", String.join(",", cluster.withoutNode(node.id()).endpoints())));
     if (node.readReplica()) {
       command.add("--read-replica");

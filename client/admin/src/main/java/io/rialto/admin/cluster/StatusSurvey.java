@@ -113,13 +113,15 @@ final class StatusSurvey {
 
   /** Compares the nodes that have answered {@link #statuses}, at an entry that all had applied. */
   HashComparison hashes() throws InterruptedException {
-    long common =
-        answers.values().stream().mapToLong(NodeStatus::getAppliedLogIndex).min().orElse(0);
+    // A node that waits at a new address has not opened its state.
+    Map<String, NodeStatus> open = new HashMap<>(answers);
+    open.values().removeIf(NodeStatus::getMoving);
+    long common = open.values().stream().mapToLong(NodeStatus::getAppliedLogIndex).min().orElse(0);
     if (common == 0) {
       return new HashComparison(0, Map.of());
     }
     Map<String, ByteString> hashes = new HashMap<>();
-    Set<String> missing = new HashSet<>(answers.keySet());
+    Set<String> missing = new HashSet<>(open.keySet());
     long deadline = System.nanoTime() + patience.toNanos();
     do {
       Round round = rounds.ask(common, missing::contains);

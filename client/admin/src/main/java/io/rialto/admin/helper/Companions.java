@@ -56,6 +56,11 @@ public final class Companions {
     }
   }
 
+  /** Whether the cluster in this directory has a running helper. */
+  public static boolean isRunning(Path directory) throws IOException {
+    return HelperFile.load(directory).filter(file -> isOf(file.helper(), directory)).isPresent();
+  }
+
   /** Where the page is, once it can be opened; empty if that takes too long. */
   public static Optional<String> await(Path directory) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_NANOS_MAX;

@@ -4,6 +4,9 @@ import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.MoveMemberReply;
+import io.rialto.proto.cluster.MoveMemberRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberRequest;
 import io.rialto.proto.cluster.RewindTimeReply;
@@ -77,6 +80,15 @@ final class NodeCalls {
             RemoveMemberRequest.newBuilder().setNodeId(nodeId).setForce(isForced).build(),
             options.deadline().toMillis())
         .thenApply(done -> null);
+  }
+
+  CompletableFuture<Long> moveMember(String leaderEndpoint, Member member) {
+    return send(
+            leaderEndpoint,
+            ClusterGrpc.getMoveMemberMethod(),
+            MoveMemberRequest.newBuilder().setMember(member).build(),
+            options.deadline().toMillis())
+        .thenApply(MoveMemberReply::getLogIndex);
   }
 
   CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint) {

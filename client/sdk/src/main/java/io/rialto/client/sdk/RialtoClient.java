@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.ScrubReply;
@@ -386,6 +387,19 @@ public final class RialtoClient implements Trader, AutoCloseable {
   public CompletableFuture<Void> removeMember(
       String leaderEndpoint, String nodeId, boolean isForced) {
     return nodeCalls.removeMember(leaderEndpoint, nodeId, isForced);
+  }
+
+  /**
+   * Has the leader record new addresses for a member, which must run there already; tried once.
+   * Needs storage format 10.
+   *
+   * @param leaderEndpoint host:port of the node that leads
+   * @param member its id and its new addresses
+   * @return the log index of the move, or 0 if the cluster has those addresses already; fails with
+   *     {@link IOException} if the leader refuses, or if no answer came
+   */
+  public CompletableFuture<Long> moveMember(String leaderEndpoint, Member member) {
+    return nodeCalls.moveMember(leaderEndpoint, member);
   }
 
   /**

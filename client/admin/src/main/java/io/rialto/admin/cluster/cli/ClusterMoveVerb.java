@@ -1,18 +1,33 @@
 package io.rialto.admin.cluster.cli;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.cluster.LocalMoves;
+import io.rialto.admin.cluster.NodeAddresses;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.helper.Companions;
+import io.rialto.client.cli.Checkout;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 
 /** {@code cluster move}. */
 @Command(
     name = "move",
     mixinStandardHelpOptions = true,
+    modelTransformer = ClusterMoveVerb.OptionalNode.class,
     description = {
       "Moves a node to another address while the cluster keeps running.",
-      "A successor at the new address becomes a voting member before the old node is"
-          + " removed. The successor of n1 has the id n1.2, and the name n1 then refers to"
-          + " it.",
+      "With --keep-data, the node keeps its id and its data. Otherwise a successor at the new"
+          + " address becomes a voting member before the old node is removed. The successor of"
+          + " n1 has the id n1.2, and the name n1 then refers to it.",
       NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -26,6 +41,23 @@ final class ClusterMoveVerb extends SuccessorVerb {
   @Option(names = "--to", paramLabel = "ADDRESS", description = TO)
   private Optional<String> address = Optional.empty();
 
+  @Option(
+      names = "--keep-data",
+      description =
+          "Keep the node's id and data; with --endpoints, this needs --to. Without NODE, record the"
+              + " addresses at which all nodes run. Needs storage format 10.")
+  private boolean keepsData;
+
+  /** Of the subcommands that act on a member, only this one can do without it. */
+  static final class OptionalNode implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec spec) {
+      PositionalParamSpec node = spec.positionalParameters().get(0);
+      spec.remove(node);
+      return spec.addPositional(node.toBuilder().arity("0..1").required(false).build());
+    }
+  }
+
   @Override
   String done() {
     return "moved";
@@ -34,5 +66,62 @@ final class ClusterMoveVerb extends SuccessorVerb {
   @Override
   Optional<String> address() {
     return address;
+  }
+
+  @Override
+  String next(String id) {
+    return keepsData ? "./rialto cluster status" + byHand().words() : super.next(id);
+  }
+
+  @Override
+  Outcome perform(String said, PrintWriter error) throws IOException, InterruptedException {
+    if (said != null) {
+      return super.perform(said, error);
+    }
+    if (!keepsData || address.isPresent()) {
+      throw usageError("Missing required parameter: 'NODE'");
+    }
+    List<String> recorded =
+        byHand().isMeant()
+            ? byHand().moves(error).recordAll()
+            : new LocalMoves(choice().openRunning(error)).recordAll();
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    recorded.forEach(json.putArray("nodes")::add);
+    return new Outcome(
+        json.put("action", "recorded"),
+        recorded.isEmpty()
+            ? "the cluster has all addresses already"
+            : "recorded the addresses of " + String.join(", ", recorded),
+        next(""));
+  }
+
+  @Override
+  String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
+    if (!keepsData) {
+      return super.actOn(said, error);
+    }
+    Optional<NodeAddresses> to = addresses();
+    if (byHand().isMeant()) {
+      NodeAddresses there =
+          to.orElseThrow(() -> usageError("with --endpoints, NODE --keep-data needs --to"));
+      return byHand().moves(error).move(said, there);
+    }
+    ProcessCluster cluster = choice().openRunning(error);
+    String id = resolve(said, cluster);
+    requireNode(cluster, id);
+    new LocalMoves(cluster).move(id, to);
+    if (cluster.nodes().equals(List.of(id)) && Companions.isRunning(cluster.directory())) {
+      // No other voter could tell it the new address.
+      Companions.restartConsole(cluster.directory(), Programs.below(Checkout.root()));
+    }
+    return id;
+  }
+
+  private Optional<NodeAddresses> addresses() {
+    try {
+      return address.map(NodeAddresses::parse);
+    } catch (IllegalArgumentException malformed) {
+      throw usageError("--to: " + malformed.getMessage());
+    }
   }
 }

@@ -22,6 +22,7 @@ import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,17 +52,18 @@ final class ClusterReportText {
             "endpoint"));
     for (ClusterReport.Node node : report.nodes()) {
       String at = report.hashes().hex(node.id());
+      Optional<NodeStatus> figures = node.status().filter(status -> !status.getMoving());
       text.append(
           row(
               width,
               node.id(),
-              report.isForeign(node) ? "FOREIGN" : node.role(),
+              report.isForeign(node) ? "FOREIGN" : node.isMoving() ? "MOVING" : node.role(),
               node.isSilent()
                   ? "-"
                   : node.ready() && node.notReadyReasons().isEmpty() ? "yes" : "no",
-              node.status().map(status -> Long.toString(status.getTerm())).orElse("-"),
-              node.status().map(s -> Long.toString(s.getAppliedLogIndex())).orElse("-"),
-              node.status().isPresent() ? Long.toString(node.lag()) : "-",
+              figures.map(status -> Long.toString(status.getTerm())).orElse("-"),
+              figures.map(s -> Long.toString(s.getAppliedLogIndex())).orElse("-"),
+              figures.isPresent() ? Long.toString(node.lag()) : "-",
               at.isEmpty() ? "-" : at.substring(0, HASH_DIGITS_SHOWN),
               node.alive() ? Long.toString(node.processId()) : "-",
               node.endpoint()));
@@ -336,7 +338,9 @@ final class ClusterReportText {
   }
 
   private static void addStatus(ObjectNode json, NodeStatus status, String appliedHash) {
-    json.put("term", status.getTerm());
+    json.put("term", status.getMoving() ? 0 : status.getTerm());
+    json.put("moving", status.getMoving());
+    json.put("overridesMoves", status.getOverridesMoves());
     json.put("leaderId", status.getLeaderId());
     json.put("lifeCycle", status.getLifeCycle());
     json.put("appliedLogIndex", status.getAppliedLogIndex());

@@ -17,6 +17,7 @@ final class ClusterVerdict {
     for (ClusterReport.Node node : report.nodes()) {
       findings(report, node).forEach(finding -> lines.add(node.id() + ": " + finding));
     }
+    report.addressAdvice().ifPresent(lines::add);
     boolean isAnswered = report.nodes().stream().anyMatch(node -> node.status().isPresent());
     lines.add(isAnswered ? verdict(report) : unanswered(report));
     if (report.hasOtherClusters()) {
@@ -62,7 +63,7 @@ final class ClusterVerdict {
             : "no leader is ready";
     String sick =
         report.nodes().stream()
-            .filter(node -> !report.problems(node).isEmpty() || report.isForeign(node))
+            .filter(report::isSick)
             .map(ClusterReport.Node::id)
             .collect(Collectors.joining(", "));
     return report.leader().map(leader -> leader + " leads").orElse(leaderless)

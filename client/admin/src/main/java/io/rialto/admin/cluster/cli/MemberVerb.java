@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.MajorityLoss;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -92,17 +94,36 @@ abstract class MemberVerb implements Callable<Integer> {
     return id;
   }
 
+  /** What was done, for programs and for people, and what to try then. */
+  record Outcome(ObjectNode json, String text, String next) {}
+
+  Outcome perform(String said, PrintWriter error) throws IOException, InterruptedException {
+    String id = actOn(said, error);
+    return new Outcome(
+        JsonNodeFactory.instance.objectNode().put("node", id).put("action", done()),
+        done() + " " + id,
+        next(id));
+  }
+
+  final ClusterChoice choice() {
+    return choice;
+  }
+
+  final ParameterException usageError(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
   @Override
   public final Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
     try {
-      String id = actOn(member, error);
+      Outcome outcome = perform(member, error);
       if (json) {
-        out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", done()));
+        out.println(outcome.json());
       } else {
-        out.println(done() + " " + id);
-        out.println("Next: " + next(id));
+        out.println(outcome.text());
+        out.println("Next: " + outcome.next());
       }
       out.flush();
       return ExitCodes.DONE;

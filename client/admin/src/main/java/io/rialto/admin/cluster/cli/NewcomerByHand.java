@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.cluster.DistantMembers;
+import io.rialto.admin.cluster.DistantMoves;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -27,6 +28,13 @@ final class NewcomerByHand {
 
   String words() {
     return byHand.words();
+  }
+
+  DistantMoves moves(PrintWriter progress) throws IOException {
+    return new DistantMoves(
+        byHand.loggedIn(),
+        Duration.ofSeconds(Math.max(0, waitSeconds)),
+        line -> ClusterChoice.say(progress, line));
   }
 
   DistantMembers members(PrintWriter progress) throws IOException, InterruptedException {

@@ -18,13 +18,17 @@ abstract class SuccessorVerb extends MemberVerb {
   /** Where the new node is to listen, as RAFTHOST:PORT/HOST:PORT; empty for anywhere. */
   abstract Optional<String> address();
 
+  final NewcomerByHand byHand() {
+    return byHand;
+  }
+
   @Override
-  final String next(String id) {
+  String next(String id) {
     return "./rialto cluster status" + byHand.words() + " shows " + successor + " in its place";
   }
 
   @Override
-  final String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
+  String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
     if (!byHand.isMeant()) {
       return super.actOn(said, error);
     }

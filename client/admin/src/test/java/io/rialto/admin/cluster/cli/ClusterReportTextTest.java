@@ -192,6 +192,30 @@ class ClusterReportTextTest {
   }
 
   @Test
+  void theSummaryNamesAnUnreadyNodeThatTheOthersCannotReach() {
+    NodeStatus.Builder leader = voter("n1").setRole(Role.LEADER).setRowForm(10);
+    leader.addPeerLinksBuilder().setNodeId("n2").setRaftEndpoint("h:9").setError("refused");
+    ClusterReport.Node moved = node("n2", voter("n2").setReady(false).build());
+
+    assertThat(
+            ClusterReportText.table(report(Optional.of("n1"), node("n1", leader.build()), moved)))
+        .contains("`cluster move --keep-data` records them", "not healthy: n2.");
+  }
+
+  @Test
+  void aNodeAtANewAddressShowsNoTermAndAnOverrideWarns() {
+    NodeStatus leader = voter("n1").setRole(Role.LEADER).setOverridesMoves(true).build();
+    NodeStatus moving = voter("n2").clearRole().setReady(false).setMoving(true).setTerm(1).build();
+    ClusterReport report = report(Optional.of("n1"), node("n1", leader), node("n2", moving));
+
+    assertThat(ClusterReportText.table(report))
+        .containsPattern("n2 +MOVING +no +- +- +- ")
+        .contains("warning: n1 runs with --override-moves", "not healthy: n2.");
+    assertThat(ClusterReportText.json(report).at("/nodes/1").toString())
+        .contains("\"role\":\"WAITING\"", "\"term\":0", "\"moving\":true");
+  }
+
+  @Test
   void eachReasonOfReadyIsPrintedOnce() {
     NodeStatus status =
         voter("n1")

@@ -8,6 +8,9 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.MoveMemberReply;
+import io.rialto.proto.cluster.MoveMemberRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
@@ -23,6 +26,8 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -39,18 +44,24 @@ class EndpointsTest {
   private final List<String> snapshots = new CopyOnWriteArrayList<>();
   private final List<String> removers = new CopyOnWriteArrayList<>();
   private final Map<String, Consumer<NodeStatus.Builder>> quirks = new ConcurrentSkipListMap<>();
+  private final List<Member> moves = new CopyOnWriteArrayList<>();
+  private final Queue<Status> moveRefusals = new ConcurrentLinkedQueue<>();
+  private volatile int format = 10;
   private volatile String leader = "n1";
 
   @BeforeEach
   void start() throws IOException {
-    for (String id : List.of("n1", "n2")) {
-      nodes.put(
-          id,
-          NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-              .addService(new ScriptedNode(id))
-              .build()
-              .start());
-    }
+    startNode("n1");
+    startNode("n2");
+  }
+
+  private void startNode(String id) throws IOException {
+    nodes.put(
+        id,
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+            .addService(new ScriptedNode(id))
+            .build()
+            .start());
   }
 
   @AfterEach
@@ -134,6 +145,89 @@ class EndpointsTest {
     assertThat(run(1, "remove", "n9")).contains("n9 is not a member").doesNotContain("stays");
   }
 
+  private Member advertised(String id) {
+    return Member.newBuilder()
+        .setNodeId(id)
+        .setRaftEndpoint(id + ":7101")
+        .setEndpoint(endpoint(id))
+        .build();
+  }
+
+  private String moveN2() {
+    return "move n2 --keep-data --to n2:7101/" + endpoint("n2");
+  }
+
+  @Test
+  void aMoveIsAskedForAgainWhileTheLeaderIsUnavailable() {
+    moveRefusals.add(Status.UNAVAILABLE);
+
+    assertThat(runOnBoth(0, moveN2() + " --json"))
+        .contains("{\"node\":\"n2\",\"action\":\"moved\"}")
+        .doesNotContain("--move-to");
+    assertThat(moves).containsExactly(advertised("n2"));
+  }
+
+  @Test
+  void theLeadersRefusalOfAMoveIsShown() {
+    moveRefusals.add(Status.FAILED_PRECONDITION.withDescription("stop it first"));
+
+    assertThat(runOnBoth(1, moveN2())).contains("n2 was not recorded", "stop it first");
+  }
+
+  @Test
+  void theOperatorIsToldToStopANodeOnlyIfItCanMove() {
+    String elsewhere = "move n2 --keep-data --wait 0 --to n2:7102/" + endpoint("n2");
+    moveRefusals.add(Status.FAILED_PRECONDITION);
+    assertThat(runOnBoth(1, elsewhere)).contains("--move-to n2:7102/", "waits again");
+
+    moveRefusals.add(Status.PERMISSION_DENIED);
+    assertThat(runOnBoth(1, elsewhere)).contains("PERMISSION_DENIED").doesNotContain("--move-to");
+
+    format = 9;
+    assertThat(runOnBoth(1, elsewhere)).contains("storage format 10").doesNotContain("--move-to");
+    assertThat(moves).isEmpty();
+  }
+
+  @Test
+  void withoutANodeAllAdvertisedAddressesAreRecorded() {
+    assertThat(runOnBoth(0, "move --keep-data --json"))
+        .contains("{\"nodes\":[\"n1\",\"n2\"],\"action\":\"recorded\"}");
+    assertThat(moves).containsExactly(advertised("n1"), advertised("n2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "move",
+        "move --keep-data --to h:1/h:2",
+        "move n2 --keep-data",
+        "move n2 --keep-data --to h:1",
+        "move n2 --keep-data --to h:1/h:1",
+        "move n2 --keep-data --to h:1/h:70000"
+      })
+  void anIncompleteMoveIsAUsageError(String words) {
+    assertThat(runOnBoth(2, words)).doesNotContain("Exception");
+  }
+
+  @Test
+  void aVoterStaysUntilItsSuccessorReachesTheOthers() throws IOException {
+    startNode("n2.2");
+    quirks.put(
+        "n2.2",
+        status ->
+            status.addPeerLinksBuilder().setNodeId("n1").setRaftEndpoint("old:1").setError("no"));
+
+    assertThat(runOnBoth(1, "replace n2 --wait 0"))
+        .contains("n2.2 cannot reach n1 at old:1 (no)", "cluster move --keep-data");
+    assertThat(removers).isEmpty();
+
+    quirks.put("n2.2", status -> status.addPeerLinksBuilder().setNodeId("n1").setReached(true));
+    assertThat(runOnBoth(1, "replace n2 --wait 0")).contains("none could fail");
+
+    quirks.put("n2.2", NodeStatus.Builder::clearAdvertised);
+    assertThat(runOnBoth(1, "replace n2 --wait 0")).as("0.2.0").contains("none could fail");
+  }
+
   /** n1 leads a cluster of its own, and n2 one that lists both. */
   private void split(long incarnationOfN1, long termOfN1) {
     leader = "n2";
@@ -205,6 +299,8 @@ class EndpointsTest {
           NodeStatus.newBuilder()
               .setClusterId("c1")
               .setClusterLife(7)
+              .setRowForm(format)
+              .setAdvertised(advertised(id))
               .setAppliedLogIndex(5)
               .setHashAt(ByteString.copyFrom(new byte[32]))
               .setNodeId(id)
@@ -230,6 +326,17 @@ class EndpointsTest {
         TakeSnapshotRequest request, StreamObserver<TakeSnapshotReply> replies) {
       snapshots.add(id);
       answer(replies, TakeSnapshotReply.getDefaultInstance());
+    }
+
+    @Override
+    public void moveMember(MoveMemberRequest request, StreamObserver<MoveMemberReply> replies) {
+      Status refusal = moveRefusals.poll();
+      if (refusal == null) {
+        moves.add(request.getMember());
+        answer(replies, MoveMemberReply.newBuilder().setLogIndex(6).build());
+      } else {
+        replies.onError(refusal.asRuntimeException());
+      }
     }
 
     @Override
