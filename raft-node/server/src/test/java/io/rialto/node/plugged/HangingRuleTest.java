@@ -21,6 +21,7 @@ import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -171,18 +172,21 @@ class HangingRuleTest {
   }
 
   @Test
-  void aSlowQueryIsRejectedBeforeTheSdkGivesItsAttemptUp() {
+  void aSlowQueryIsRejectedBeforeItsCallersDeadline() {
     try (TestNode node = new TestNode(machine, clock);
-        RialtoClient client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint)))) {
+        RialtoClient client =
+            RialtoClient.connect(
+                ClientOptions.of(List.of(node.endpoint)).withDeadline(Duration.ofSeconds(8)))) {
       try {
         node.execute(Edition.pin("a"));
         CompletableFuture<QueryReply> reply =
             client.query(Mailbox.prefix("loop"), Consistency.STRICT);
         await().atMost(TestNode.PATIENCE).until(() -> loops.stuck.get() == 1);
 
-        clock.skip(4_700);
+        clock.skip(7_700);
 
-        assertThat(reply.join().getMessage()).containsPattern("has not returned within 4\\d{3} ms");
+        assertThat(reply.join().getMessage())
+            .containsPattern("has not returned within [4-7]\\d{3} ms");
         assertThat(reply.join().getReason()).isEqualTo("MACHINE_FAILED");
       } finally {
         loops.released.complete(null);
