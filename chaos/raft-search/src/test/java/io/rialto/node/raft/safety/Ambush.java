@@ -85,7 +85,7 @@ final class Ambush implements Network.Watcher {
     trace.add("an ambush strikes " + id + ": " + moment);
     isHolding = true;
     outdatedRequests = 0;
-    strike = new Strike(Messages.sender(request), id);
+    strike = new Strike(cluster.testbed.invariants.sender(request), id);
     Random random = awaited.remove(moment);
     cluster.testbed.network.split(side(damaged.isPresent(), random));
     return switch (moment) {

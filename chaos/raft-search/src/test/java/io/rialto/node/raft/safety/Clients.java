@@ -177,7 +177,7 @@ final class Clients implements AutoCloseable {
           OutputStream out = Files.newOutputStream(file.resolveSibling(audit))) {
         client.dumpLog("", index, out);
       }
-      history.write(new HistoryRecord.AuditTaken(history.nanos(), member.id, audit, index));
+      history.write(new HistoryRecord.AuditTaken(history.nanos(), member.name, audit, index));
     }
     require(Judgement.PASS);
   }
@@ -213,7 +213,7 @@ final class Clients implements AutoCloseable {
     status.ifPresent(
         seen ->
             history.write(
-                new HistoryRecord.NodeSeen(history.nanos(), member.id, seen, index, true)));
+                new HistoryRecord.NodeSeen(history.nanos(), member.name, seen, index, true)));
     return status.isPresent();
   }
 

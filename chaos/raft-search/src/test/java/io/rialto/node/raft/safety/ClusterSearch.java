@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class ClusterSearch {
   static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);
   private static final List<Integer> FOUNDERS = List.of(1, 1, 2, 3, 3, 3, 3, 5);
+  private static final List<Integer> FOUNDERS_FOR_MOVES = List.of(1, 1, 3, 3, 3, 5);
   private static final int EPISODES = 4;
 
   /** More at once would only cost CPU time. Removals make room for further joins. */
@@ -73,12 +74,50 @@ final class ClusterSearch {
     faultsPerEpisodeMax = Testbed.any(List.of(1, 3, 8), random);
   }
 
+  /** What a history does with the random numbers of one episode. */
+  private interface Episodes {
+    void run(ClusterSearch search, int number, Random random) throws IOException;
+  }
+
   static void run(Testbed testbed, long seed) throws IOException {
+    run(
+        testbed,
+        seed,
+        FOUNDERS,
+        (search, number, random) -> {
+          // A disaster waits for a sound cluster, which ends all overlaps. So most seeds have none.
+          if (seed % 5 >= 3 && random.nextBoolean()) {
+            search.disaster(random);
+          } else {
+            search.episode(random);
+          }
+        });
+  }
+
+  /** Every other episode is a move. Needs storage format 10. */
+  static void runWithMoves(Testbed testbed, long seed) throws IOException {
+    run(
+        testbed,
+        seed,
+        FOUNDERS_FOR_MOVES,
+        (search, number, random) -> {
+          if (number % 2 != seed % 2) {
+            search.episode(random);
+          } else if (seed % 5 == 0 && random.nextInt(3) > 0) {
+            search.renumber(random);
+          } else {
+            search.move(random);
+          }
+        });
+  }
+
+  private static void run(Testbed testbed, long seed, List<Integer> founders, Episodes episodes)
+      throws IOException {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     WholeCluster cluster =
         new WholeCluster(
             testbed,
-            Testbed.any(FOUNDERS, random),
+            Testbed.any(founders, random),
             ELECTION_TIMEOUT,
             Testbed.any(List.of(1024, 4096), random),
             Testbed.any(List.of(0, 20_000), random));
@@ -88,14 +127,9 @@ final class ClusterSearch {
           search.schedule.runUntil(START_WAIT, () -> search.servesAfter(0)),
           () -> "the new cluster does not serve");
       // How many numbers an episode draws depends on timing, and must not affect the next one.
-      for (long episodeSeed : random.longs(EPISODES).toArray()) {
-        Random own = new Random(episodeSeed);
-        // A disaster waits for a sound cluster, which ends all overlaps. So most seeds have none.
-        if (seed % 5 >= 3 && own.nextBoolean()) {
-          search.disaster(own);
-        } else {
-          search.episode(own);
-        }
+      long[] episodeSeeds = random.longs(EPISODES).toArray();
+      for (int number = 0; number < EPISODES; number++) {
+        episodes.run(search, number, new Random(episodeSeeds[number]));
       }
       search.finish();
     }
@@ -137,6 +171,19 @@ final class ClusterSearch {
       }
     } else if (settleWith(random.nextInt(4) == 0 ? 3 : 4)) {
       LostLeader.run(cluster, operator, schedule, clients, random);
+    }
+  }
+
+  private void renumber(Random random) {
+    if (settleWith(2)) {
+      new Renumbering(cluster, operator, schedule, faultsPerEpisodeMax).run(random);
+    }
+  }
+
+  /** One of two voters cannot move while a leader serves, so a third joins first. */
+  private void move(Random random) {
+    if (settleWith(1) && (cluster.voters().size() != 2 || settleWith(3))) {
+      new Move(cluster, operator, schedule, faultsPerEpisodeMax).run(random);
     }
   }
 

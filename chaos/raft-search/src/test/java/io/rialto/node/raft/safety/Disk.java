@@ -224,6 +224,11 @@ final class Disk implements AutoCloseable {
         });
   }
 
+  /** Gives another disk the files as they are now. The node may be running. */
+  void copyTo(Disk other) {
+    locked(() -> other.replaceWith(directory));
+  }
+
   private static void syncTree(Inode inode) {
     inode.entries.values().forEach(Disk::syncTree);
     inode.sync();

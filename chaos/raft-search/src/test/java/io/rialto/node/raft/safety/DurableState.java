@@ -1,5 +1,7 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.proto.cluster.KnownAddresses;
+import io.rialto.proto.cluster.MemberMove;
 import io.rialto.ratis.StoredConfiguration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,19 +22,26 @@ import org.apache.ratis.server.protocol.TermIndex;
  * The Raft state that a node's disk would hold if every unsynced change were lost.
  *
  * @param storedConfiguration the default instance if there is none
+ * @param moves those in the file {@code addresses}
  */
 record DurableState(
     long term,
     String vote,
     NavigableMap<Long, LogEntryProto> log,
     TermIndex snapshot,
-    LogEntryProto storedConfiguration) {
+    LogEntryProto storedConfiguration,
+    List<MemberMove> moves) {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
   private static final Pattern SNAPSHOT = Pattern.compile("(\\d+)_(\\d+)");
 
   static final DurableState EMPTY =
       new DurableState(
-          0, "", new TreeMap<>(), TermIndex.INITIAL_VALUE, LogEntryProto.getDefaultInstance());
+          0,
+          "",
+          new TreeMap<>(),
+          TermIndex.INITIAL_VALUE,
+          LogEntryProto.getDefaultInstance(),
+          List.of());
 
   static DurableState of(Inode root) throws IOException {
     // The name of the one Raft group changes with a restore.
@@ -58,7 +67,23 @@ record DurableState(
         metadata.getProperty("votedFor", ""),
         log,
         newestSnapshot(group),
-        StoredConfiguration.parse(current.child("raft-meta.conf").syncedBytes));
+        StoredConfiguration.parse(current.child("raft-meta.conf").syncedBytes),
+        movesIn(root.child("addresses").syncedBytes));
+  }
+
+  /** The file begins with a checksum. */
+  private static List<MemberMove> movesIn(byte[] file) throws IOException {
+    int start = Math.min(Integer.BYTES, file.length);
+    return KnownAddresses.parser().parseFrom(file, start, file.length - start).getMovesList();
+  }
+
+  /** Whether it has this move, or a later one of the same member. */
+  boolean knows(MemberMove move) {
+    return moves.stream()
+        .anyMatch(
+            own ->
+                own.getMember().getNodeId().equals(move.getMember().getNodeId())
+                    && own.getLogIndex() >= move.getLogIndex());
   }
 
   /** During an install, the previous snapshots are in a directory whose name starts with "sm". */

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  *       is never the only voter.
  *   <li>No directory is replaced by an older copy, except that a node may return to the one that it
  *       had before it started empty. One of two voters does not start empty for that during a join.
+ *   <li>A member moves with a copy only if it is a read replica or one of at least three voters. No
+ *       other node lacks data then, and the old process is stopped or cut off until the move is
+ *       recorded.
  *   <li>A node that never returns, or runs on another cluster's directory, lacks data too. The
  *       former is one of at least three voters, before and after any change in progress.
  *   <li>A node with {@code --bootstrap} has the current voters in its {@code --members}.
@@ -87,6 +90,6 @@ final class FaultBudget {
     return damaged != null
         && configurations.size() > 1
         && configurations.stream()
-            .anyMatch(voters -> voters.size() == 2 && voters.contains(damaged.id));
+            .anyMatch(voters -> voters.size() == 2 && voters.contains(damaged.name));
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.proto.cluster.MemberMove;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,12 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
  *   <li>A committed entry was durable on a quorum, and never changes.
  *   <li>Between requests, the configuration is the newest of log and snapshot.
  *   <li>Every crash image starts ({@link Host}) and accepts the next entry (the end of a run).
+ *   <li>A node that grants a request durably knows the moves in it, and has not been left behind by
+ *       one of them. It never forgets a move.
  * </ol>
+ *
+ * <p>After a move with a copy, two processes are one voter. They count once for a quorum, only one
+ * leads in a term, and the new one is bound by all that the old one acknowledges.
  */
 final class Invariants {
   private final Trace trace;
@@ -43,6 +49,10 @@ final class Invariants {
   private final Map<Long, String> leaders = new HashMap<>();
   private final NavigableMap<Long, Long> committedTerms = new TreeMap<>();
   private final Map<TermIndex, RaftConfigurationProto> configurations = new HashMap<>();
+
+  /** The id of the process at each Raft address to which a member has moved. */
+  private final Map<List<String>, String> processes = new HashMap<>();
+
   private long restoredIndex = -1;
 
   private static final class History {
@@ -50,8 +60,14 @@ final class Invariants {
     boolean isBeingDamaged;
     boolean mayLoseData;
     boolean isForeign;
-    final Set<TermIndex> everDurable = new HashSet<>();
-    final Set<String> everDurableVotes = new HashSet<>();
+
+    /** The process of the same member from whose directory this one's was copied, or null. */
+    History original;
+
+    /** These two are shared by the processes of a member. */
+    Set<TermIndex> everDurable = new HashSet<>();
+
+    Set<String> everDurableVotes = new HashSet<>();
     final Set<TermIndex> received = new HashSet<>();
     final List<AppendEntriesRequestProto> unanswered = new ArrayList<>();
     TermIndex lastReceived = TermIndex.INITIAL_VALUE;
@@ -60,6 +76,11 @@ final class Invariants {
     final Map<TermIndex, Long> acknowledged = new HashMap<>();
 
     final Map<Long, RequestVoteRequestProto> votes = new HashMap<>();
+
+    /** This process, and all that its member has left behind before. */
+    Stream<History> lineage() {
+      return Stream.iterate(this, Objects::nonNull, process -> process.original);
+    }
   }
 
   Invariants(Trace trace, boolean seesAllDisks) {
@@ -73,6 +94,33 @@ final class Invariants {
 
   synchronized DurableState durable(String id) {
     return history(id).durable;
+  }
+
+  /** Comes before the copy gets its files. */
+  synchronized void copied(String originalId, String copyId) {
+    History copy = history(copyId);
+    copy.original = history(originalId);
+    copy.everDurable = copy.original.everDurable;
+    copy.everDurableVotes = copy.original.everDurableVotes;
+  }
+
+  synchronized void moved(String member, String raftEndpoint, String id) {
+    processes.put(List.of(member, raftEndpoint), id);
+  }
+
+  private String processAfter(MemberMove move) {
+    String member = move.getMember().getNodeId();
+    return processes.getOrDefault(List.of(member, move.getMember().getRaftEndpoint()), member);
+  }
+
+  /** The id of the process that has sent it. One that runs on a copy knows of its own move. */
+  synchronized String sender(Object request) {
+    String member = Messages.sender(request);
+    return Messages.moves(request).stream()
+        .filter(move -> move.getMember().getNodeId().equals(member))
+        .map(this::processAfter)
+        .findAny()
+        .orElse(member);
   }
 
   synchronized void synced(String id, DurableState now) {
@@ -109,6 +157,8 @@ final class Invariants {
     trace.require(
         now.term() >= node.durable.term(),
         () -> "1: the term of " + id + " goes back to " + now.term());
+    trace.require(
+        node.durable.moves().stream().allMatch(now::knows), () -> "7: " + id + " forgets a move");
     List<TermIndex> lost =
         Stream.concat(
                 (now.snapshot().equals(node.durable.snapshot())
@@ -196,14 +246,14 @@ final class Invariants {
 
   /** For a node that may learn from the others that its promises do not matter any more. */
   synchronized void release(String id) {
-    history(id).acknowledged.clear();
+    history(id).lineage().forEach(process -> process.acknowledged.clear());
     history(id).votes.clear();
   }
 
   synchronized void request(String id, Object request) {
     History node = history(id);
     if (request instanceof AppendEntriesRequestProto append) {
-      leads(Messages.sender(request), append.getLeaderTerm());
+      leads(sender(request), append.getLeaderTerm());
       if (append.getEntriesCount() > 0) {
         node.lastReceived = Messages.lastEntry(append);
         if (!node.received.add(node.lastReceived) && !node.durable.holds(node.lastReceived)) {
@@ -219,7 +269,7 @@ final class Invariants {
           .filter(entry -> entry.getTerm() > 0 && entry.getIndex() <= append.getLeaderCommit())
           .forEach(this::committed);
     } else if (request instanceof InstallSnapshotRequestProto install) {
-      leads(Messages.sender(request), install.getLeaderTerm());
+      leads(sender(request), install.getLeaderTerm());
       if (seesAllDisks && install.hasLastRaftConfigurationLogEntryProto()) {
         committed(TermIndex.valueOf(install.getLastRaftConfigurationLogEntryProto()));
       }
@@ -244,6 +294,9 @@ final class Invariants {
   synchronized void reply(String id, Object request, Object reply) {
     History node = history(id);
     node.unanswered.remove(request);
+    if (Messages.isSuccess(reply)) {
+      Messages.moves(request).forEach(move -> requireFollowed(id, move));
+    }
     if (request instanceof AppendEntriesRequestProto append && Messages.isSuccess(reply)) {
       requireDurableTerm(id, append.getLeaderTerm());
       if (append.getEntriesCount() > 0) {
@@ -262,8 +315,19 @@ final class Invariants {
       trace.require(
           first.equals(Messages.sender(vote)),
           () -> "2: " + id + " votes twice in term " + vote.getCandidateTerm());
-      node.acknowledged.forEach((entry, term) -> requireCompatible(id, entry, term, vote));
+      node.lineage()
+          .flatMap(process -> process.acknowledged.entrySet().stream())
+          .forEach(last -> requireCompatible(id, last.getKey(), last.getValue(), vote));
     }
+  }
+
+  private void requireFollowed(String id, MemberMove move) {
+    String what = "the move of " + move.getMember().getNodeId() + " at " + move.getLogIndex();
+    trace.require(
+        durable(id).knows(move), () -> "7: " + id + " answers, but its disk lacks " + what);
+    trace.require(
+        history(processAfter(move)).lineage().skip(1).noneMatch(history(id)::equals),
+        () -> "7: " + id + " answers, though " + what + " has left it behind");
   }
 
   private void answersChunk(

@@ -103,6 +103,11 @@ class InvariantsTest {
     NavigableMap<Long, LogEntryProto> log = new TreeMap<>();
     leader.log.subList(0, last + 1).forEach(entry -> log.put(entry.getIndex(), entry));
     return new DurableState(
-        leader.term, "", log, TermIndex.INITIAL_VALUE, LogEntryProto.getDefaultInstance());
+        leader.term,
+        "",
+        log,
+        TermIndex.INITIAL_VALUE,
+        LogEntryProto.getDefaultInstance(),
+        List.of());
   }
 }

@@ -1,5 +1,7 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.proto.cluster.KnownAddresses;
+import io.rialto.proto.cluster.MemberMove;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -13,10 +15,25 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.apache.ratis.util.JavaUtils;
 
 /** Reads Ratis' requests and replies. */
 final class Messages {
+  /** The field of a request in which {@code MoveGossip} sends the moves. */
+  private static final int MOVES_FIELD = 1_002;
+
   private Messages() {}
+
+  /** Those that the sender knows. */
+  static List<MemberMove> moves(Object request) {
+    return ((Message) request)
+        .getUnknownFields().getField(MOVES_FIELD).getLengthDelimitedList().stream()
+            .map(
+                told ->
+                    JavaUtils.callAsUnchecked(() -> KnownAddresses.parseFrom(told.toByteArray())))
+            .flatMap(known -> known.getMovesList().stream())
+            .toList();
+  }
 
   static String sender(Object request) {
     return ((RaftRpcRequestProto) header(request)).getRequestorId().toStringUtf8();

@@ -15,11 +15,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
@@ -29,6 +31,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  */
 final class Network {
   private static final int DELAY_MILLIS_MAX = 120;
+  private static final String PROBE =
+      RaftServerProtocolServiceGrpc.getReadIndexMethod().getFullMethodName();
 
   private final Trace trace;
   private final Invariants invariants;
@@ -36,6 +40,7 @@ final class Network {
   private final Executor threads;
   private final Set<List<String>> cuts = ConcurrentHashMap.newKeySet();
   private volatile Set<String> side = Set.of();
+  private final Set<String> isolated = ConcurrentHashMap.newKeySet();
   private volatile Watcher watcher = (id, request) -> request;
   private volatile double faultRate;
   private volatile boolean losesAcknowledgements;
@@ -70,7 +75,22 @@ final class Network {
   }
 
   boolean isCut(String from, String to) {
-    return side.contains(from) != side.contains(to) || cuts.contains(List.of(from, to));
+    return side.contains(from) != side.contains(to)
+        || cuts.contains(List.of(from, to))
+        || isolated.contains(from)
+        || isolated.contains(to);
+  }
+
+  /** Cuts a process off from all others, whatever partitions come and go. */
+  void isolate(String id) {
+    trace.add(id + " is isolated");
+    isolated.add(id);
+  }
+
+  void reconnect(String id) {
+    if (isolated.remove(id)) {
+      trace.add(id + " is reconnected");
+    }
   }
 
   void watch(Watcher next) {
@@ -106,7 +126,18 @@ final class Network {
             return new Link<>(id, isAlive, call, next, true).listener();
           }
         };
-    return (builder, types) -> builder.intercept(port);
+    // A node answers the probes of its peers before any interceptor of the test sees them.
+    ServerStreamTracer.Factory probes =
+        new ServerStreamTracer.Factory() {
+          @Override
+          public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            if (isolated.contains(id) && method.equals(PROBE)) {
+              throw Status.UNAVAILABLE.withDescription("injected reset").asRuntimeException();
+            }
+            return new ServerStreamTracer() {};
+          }
+        };
+    return (builder, types) -> builder.intercept(port).addStreamTracerFactory(probes);
   }
 
   /** One direction of a stream. Without a delay it keeps the node's own choice of thread. */
@@ -200,7 +231,7 @@ final class Network {
     }
 
     private void deliver(Q sent, ServerCall.Listener<Q> node) {
-      boolean isLost = !isAlive.getAsBoolean() || isCut(Messages.sender(sent), id) || strikes();
+      boolean isLost = !isAlive.getAsBoolean() || isCut(invariants.sender(sent), id) || strikes();
       @SuppressWarnings("unchecked")
       Q request = isLost ? null : (Q) watcher.arrives(id, sent);
       if (request == null) {
@@ -233,7 +264,7 @@ final class Network {
           losesAcknowledgements
               && reply instanceof AppendEntriesReplyProto append
               && !append.getIsHearbeat();
-      if (isCut(id, Messages.sender(request)) || isLost || strikes()) {
+      if (isCut(id, invariants.sender(request)) || isLost || strikes()) {
         reset();
       } else if (!(reply instanceof AppendEntriesReplyProto && strikes())) {
         outbound.pass(() -> ifConnected(() -> super.sendMessage(reply)));

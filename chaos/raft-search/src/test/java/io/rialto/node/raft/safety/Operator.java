@@ -44,6 +44,8 @@ final class Operator {
   /** Where removed nodes were. */
   final Queue<Address> vacated = new ArrayDeque<>();
 
+  final MoveOrders moves;
+
   private final WholeCluster cluster;
   private final Trace trace;
   private final RialtoClient admin;
@@ -64,6 +66,7 @@ final class Operator {
     this.admin = admin;
     trace = cluster.testbed.trace;
     budget = new FaultBudget(cluster, leaving);
+    moves = new MoveOrders(cluster);
     bootstrapping.addAll(cluster.nodes);
     cluster.nodes.forEach(this::start);
   }
@@ -76,8 +79,30 @@ final class Operator {
       // The manual asks for no change of --members, so the list may be outdated.
       options.set(0, node.options().get(0));
     }
+    options.addAll(moves.optionsOf(node));
     options.addAll(List.of(more));
     node.start(options);
+  }
+
+  /** The node's next start is at a new address. */
+  void move(WholeNode node) {
+    node.stop();
+    moves.begin(node);
+  }
+
+  /** The copy starts at a new address. From now on nobody looks after the old process. */
+  void move(WholeNode old, WholeNode copy) {
+    cluster.nodes.set(cluster.nodes.indexOf(old), copy);
+    moves.begin(copy);
+    copy.start(
+        Stream.concat(
+                old.options().stream().filter(Operator::isPermanent),
+                moves.optionsOf(copy).stream())
+            .toList());
+  }
+
+  private static boolean isPermanent(String option) {
+    return option.matches("--(members|join|address|read-replica).*");
   }
 
   WholeNode join(Address address, WholeNode.Role role) {
@@ -187,6 +212,7 @@ final class Operator {
     return Stream.of(
             joining.stream().map(node -> "the join of " + node),
             leaving.stream().map(node -> "the removal of " + node),
+            moves.unfinished().stream().map(node -> "the move of " + node),
             bootstrapping.stream().map(node -> "the bootstrap of " + node),
             budget.damaged().stream().map(node -> "the repair of " + node))
         .flatMap(tasks -> tasks)
@@ -207,6 +233,7 @@ final class Operator {
     bootstrapping.removeIf(WholeNode::isReady);
     List.copyOf(misconfigured).forEach(this::correctMembers);
     continueRemovals(random);
+    moves.tend();
     budget.damaged().ifPresent(node -> continueRepair(node, random));
     for (WholeNode node : cluster.nodes) {
       if (!asleep.contains(node)
@@ -256,7 +283,10 @@ final class Operator {
   private boolean hasNoData(String id) {
     return cluster
         .named(id)
-        .map(node -> budget.isDamaged(node) && node.raft().isEmpty())
+        .map(
+            node ->
+                (budget.isDamaged(node) || moves.unfinished().contains(node))
+                    && node.raft().isEmpty())
         .orElse(true);
   }
 
@@ -279,7 +309,7 @@ final class Operator {
             .toList();
     Optional<WholeNode> leader = cluster.leader();
     if (removal.isDone() && !due.isEmpty() && leader.isPresent()) {
-      removal = admin.removeMember(leader.get().endpoint(), Testbed.any(due, random).id, true);
+      removal = admin.removeMember(leader.get().endpoint(), Testbed.any(due, random).name, true);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.node.hosting.TargetFormat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -8,11 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the seeded searches on fixed seeds, or with {@code -Drialto.raft.seconds=N} on new ones for
  * that long each. chaos/raft-search/README.md has the other properties.
  */
+@Isolated("sets a system property")
 @Tag("P1")
 @Timeout(value = 7, unit = TimeUnit.DAYS)
 @Tag("full")
@@ -55,5 +58,26 @@ class RaftSearchTest {
                 1798786987111L,
                 RareState.JOIN_AT_A_MEMBERS_ADDRESS),
             RareState.ofClusters());
+  }
+
+  @Test
+  void moves() throws IOException {
+    System.setProperty(TargetFormat.PROPERTY, "10");
+    try {
+      new SeedRunner("moves", true, ClusterSearch::runWithMoves)
+          .run(
+              Map.of(
+                  1799104329379L,
+                  RareState.READ_REPLICA_MOVED,
+                  1799104329381L,
+                  RareState.LEADER_LOST_DURING_MOVE,
+                  1799104329383L,
+                  RareState.SOLE_VOTER_MOVED,
+                  1799104674240L,
+                  RareState.RENUMBERING),
+              RareState.ofMoves());
+    } finally {
+      System.clearProperty(TargetFormat.PROPERTY);
+    }
   }
 }

@@ -37,13 +37,32 @@ enum RareState {
   LEAVING_VOTER_OUTLIVES_LEADER,
   FOREIGN_DIRECTORY,
   RESTORE_WITH_OUTDATED_MEMBERS,
-  RETRIED_DEPOSIT;
+  RETRIED_DEPOSIT,
+
+  SOLE_VOTER_MOVED,
+  READ_REPLICA_MOVED,
+  SECOND_MOVE,
+  RENUMBERING,
+  /** The old process led when it was cut off. */
+  LEADER_LEFT_BEHIND,
+  /** The old process runs until its member has moved, is reconnected, and exits. */
+  OLD_PROCESS_HEARS_OF_MOVE,
+  /** A copy that lacks a deposit reaches only voters that lack it too. */
+  STALE_COPY_WITH_LAGGING_VOTERS,
+  /** The leader is lost when the move is recorded, and the node has not started Ratis. */
+  LEADER_LOST_DURING_MOVE,
+  MOVE_SLEPT_THROUGH,
+  MOVED_NODE_WITH_OLD_OPTIONS;
 
   static Set<RareState> ofOneNode() {
     return EnumSet.range(TRUNCATION, HALT_AFTER_FAILED_WRITE);
   }
 
   static Set<RareState> ofClusters() {
-    return EnumSet.complementOf(EnumSet.copyOf(ofOneNode()));
+    return EnumSet.range(WIPED_DISK, RETRIED_DEPOSIT);
+  }
+
+  static Set<RareState> ofMoves() {
+    return EnumSet.range(SOLE_VOTER_MOVED, MOVED_NODE_WITH_OLD_OPTIONS);
   }
 }

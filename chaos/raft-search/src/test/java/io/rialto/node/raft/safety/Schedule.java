@@ -24,6 +24,7 @@ final class Schedule {
   private static final Duration PARTITION = ClusterSearch.ELECTION_TIMEOUT.multipliedBy(10);
 
   private static final Duration START_WAIT = Duration.ofSeconds(5);
+  private static final Duration FAULTY_WAIT = Duration.ofSeconds(15);
   private static final double RECOVERY_PER_STEP = 0.15;
 
   final Ambush ambush;
@@ -75,6 +76,15 @@ final class Schedule {
     return false;
   }
 
+  /** If the condition does not come true among the faults, they end, and then it must. */
+  void require(String otherwise, BooleanSupplier condition) {
+    if (!runUntil(FAULTY_WAIT, condition)) {
+      endFaults();
+      trace.require(runUntil(ClusterSearch.RECOVERY_WAIT, condition), () -> otherwise);
+      trace.check();
+    }
+  }
+
   void endFaults() {
     trace.add("the faults end");
     faults.clear();
@@ -106,7 +116,7 @@ final class Schedule {
     }
     hold(PARTITION, () -> false);
     if (damaged
-        .filter(node -> node.isUp() && node.knownVoters().equals(List.of(node.id)))
+        .filter(node -> node.isUp() && node.knownVoters().equals(List.of(node.name)))
         .isPresent()) {
       trace.reach(RareState.PARTIAL_LOG_NAMES_ONE_VOTER);
     }
@@ -133,6 +143,17 @@ final class Schedule {
    * reaches only the voters that lack the deposit.
    */
   void strandWithLaggingVoters(WholeNode node, Runnable fault) {
+    Set<String> side = cutOffMinority(node);
+    awaitDeposit(node);
+    fault.run();
+    side.add(node.id);
+    network.split(side);
+    hold(START_WAIT, () -> node.raft().isPresent() || node.isRepairing());
+    hold(PARTITION, node::isRepairing);
+  }
+
+  /** Leaves a bare quorum with this node and the leader. Returns the ids of the other voters. */
+  Set<String> cutOffMinority(WholeNode node) {
     ambush.cancel();
     Set<String> side =
         cluster.voters().stream()
@@ -141,13 +162,22 @@ final class Schedule {
             .map(voter -> voter.id)
             .collect(Collectors.toCollection(HashSet::new));
     network.split(side);
+    return side;
+  }
+
+  /** Waits for a while until a deposit is acknowledged that no log has yet. */
+  void awaitDeposit(WholeNode node) {
     long end = cluster.leader().orElse(node).durable().last().getIndex();
     hold(START_WAIT, () -> clients.acknowledgedIndex() > end + 1);
-    fault.run();
-    side.add(node.id);
+  }
+
+  /** Separates these nodes from the others, until each side has had time for an election. */
+  void strand(Set<String> side, BooleanSupplier hasStarted) {
+    ambush.cancel();
     network.split(side);
-    hold(START_WAIT, () -> node.raft().isPresent() || node.isRepairing());
-    hold(PARTITION, node::isRepairing);
+    hold(START_WAIT, hasStarted);
+    hold(PARTITION, () -> false);
+    ambush.healNetwork();
   }
 
   private void wake(List<WholeNode> nodes) {
@@ -186,7 +216,7 @@ final class Schedule {
     } else if (choice < 78) {
       cluster
           .leader()
-          .ifPresent(leader -> clients.admin.transferLeadership(leader.endpoint(), any.id));
+          .ifPresent(leader -> clients.admin.transferLeadership(leader.endpoint(), any.name));
     } else {
       clients.admin.takeSnapshot(node.endpoint());
     }

@@ -74,6 +74,17 @@ final class WholeCluster {
     return new WholeNode(this, "stray" + testbed.hosts.size(), name, address, role);
   }
 
+  /** A process for a new address, with the node's files as they are now. It is not started. */
+  WholeNode copy(WholeNode node) {
+    String copyId = node.name + "-copy" + testbed.hosts.size();
+    testbed.trace.add("the directory of " + node + " is copied for " + copyId);
+    WholeNode copy = new WholeNode(this, copyId, node.name, node.address, node.role);
+    copy.given = node.given;
+    testbed.invariants.copied(node.id, copyId);
+    node.disk.copyTo(copy.disk);
+    return copy;
+  }
+
   /** By the committed configuration. Before the first commit, these are the founders. */
   List<WholeNode> voters() {
     List<RaftPeerProto> voters = testbed.invariants.members().getPeersList();
@@ -91,11 +102,11 @@ final class WholeCluster {
 
   private List<WholeNode> among(List<RaftPeerProto> peers) {
     List<String> ids = Messages.ids(peers);
-    return nodes.stream().filter(node -> ids.contains(node.id)).toList();
+    return nodes.stream().filter(node -> ids.contains(node.name)).toList();
   }
 
   Optional<WholeNode> named(String id) {
-    return nodes.stream().filter(node -> node.id.equals(id)).findAny();
+    return nodes.stream().filter(node -> node.id.equals(id) || node.name.equals(id)).findAny();
   }
 
   /** Whether its disk names other voters than the cluster has. */
@@ -135,7 +146,7 @@ final class WholeCluster {
             + (others.isEmpty()
                 ? node.endpoint()
                 : others.stream().map(WholeNode::endpoint).collect(Collectors.joining(",")));
-    String address = "--address=" + node.address;
+    String address = "--address=" + node.given;
     return node.role == WholeNode.Role.JOINED
         ? List.of(join, address)
         : List.of(join, address, "--read-replica");

@@ -40,7 +40,11 @@ final class WholeNode extends Host {
   /** Its {@code --id}. */
   final String name;
 
-  final Address address;
+  /** Where it runs. A move changes it. */
+  volatile Address address;
+
+  /** What its {@code --address} says, which a move does not change. */
+  Address given;
 
   /** How it is started: as one of {@code --members}, or with {@code --join}. */
   Role role;
@@ -61,13 +65,14 @@ final class WholeNode extends Host {
   }
 
   /**
-   * @param id under which its disk is judged; for a stray it differs from the name
+   * @param id under which its disk is judged; for a stray or a copy it differs from the name
    */
   WholeNode(WholeCluster cluster, String id, String name, Address address, Role role) {
     super(cluster.testbed, id);
     this.cluster = cluster;
     this.name = name;
     this.address = address;
+    given = address;
     this.role = role;
   }
 
@@ -110,7 +115,7 @@ final class WholeNode extends Host {
 
   /** What its vote floor makes it wait for. */
   Optional<String> waits() {
-    return raft().flatMap(raft -> raft.storage().voteFloor().waits(id));
+    return raft().flatMap(raft -> raft.storage().voteFloor().waits(name));
   }
 
   /** The voters of the newest configuration on its disk. */
@@ -193,6 +198,7 @@ final class WholeNode extends Host {
     private final List<String> options;
     private final Optional<String> purpose;
     private final AtomicBoolean isAlive;
+    private final Address ports = address;
     private final Path directory = disk.directory();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private volatile Node node;
@@ -209,7 +215,7 @@ final class WholeNode extends Host {
 
     void live() {
       try {
-        address.occupy(trace);
+        ports.occupy(trace);
         if (isAlive.get()) {
           open();
           end.thenRun(() -> testbed.inBackground(this::close));
@@ -221,7 +227,7 @@ final class WholeNode extends Host {
         halt(ExitCode.UNEXPECTED, "it cannot start", e);
       } finally {
         end.join();
-        address.leave();
+        ports.leave();
       }
       if (server != null && !isAlive.get()) {
         stopApplying(server);
