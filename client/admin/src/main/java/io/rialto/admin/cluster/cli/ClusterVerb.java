@@ -42,7 +42,9 @@ public final class ClusterVerb implements Runnable {
   public static CommandLine withOnly(String name) {
     for (Class<?> verb : ClusterVerb.class.getAnnotation(Command.class).subcommands()) {
       if (verb.getAnnotation(Command.class).name().equals(name)) {
-        return new CommandLine(CommandSpec.create().name("cluster")).addSubcommand(verb);
+        // Only the constructor applies a subcommand's model transformer.
+        CommandLine only = new CommandLine(verb);
+        return new CommandLine(CommandSpec.create().name("cluster")).addSubcommand(only);
       }
     }
     return new CommandLine(new ClusterVerb());

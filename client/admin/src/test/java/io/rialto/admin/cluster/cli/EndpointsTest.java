@@ -85,7 +85,7 @@ class EndpointsTest {
   private String execute(int exitCode, String... words) {
     StringWriter said = new StringWriter();
     PrintWriter writer = new PrintWriter(said, true);
-    int ended = new CommandLine(new ClusterVerb()).setOut(writer).setErr(writer).execute(words);
+    int ended = ClusterVerb.withOnly(words[0]).setOut(writer).setErr(writer).execute(words);
     assertThat(ended).as("%s", said).isEqualTo(exitCode);
     return said.toString();
   }
