@@ -161,6 +161,16 @@ public final class NodeCertificates {
     return isReloadFailed;
   }
 
+  /** The names, addresses and {@code *.domain} patterns of the certificate in use. */
+  public List<String> hosts() {
+    return inUse.hosts().names();
+  }
+
+  /** Whether peers accept the certificate in use from a server at this name or address. */
+  public boolean covers(String host) {
+    return inUse.hosts().covers(host);
+  }
+
   /** When the first certificate in the chain in use ends, that of its CA included. */
   public Instant end() {
     return inUse.end();

@@ -45,6 +45,14 @@ record NodeCredentials(
     return chain.toArray(X509Certificate[]::new);
   }
 
+  HostNames hosts() {
+    try {
+      return HostNames.ofServer(chain.get(0));
+    } catch (CertificateParsingException unreadable) {
+      return HostNames.of(List.of());
+    }
+  }
+
   Instant end() {
     return nodes.endOf(chainArray());
   }

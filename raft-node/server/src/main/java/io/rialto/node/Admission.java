@@ -2,6 +2,7 @@ package io.rialto.node;
 
 import com.google.common.io.Closer;
 import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.bootstrap.IdChange;
 import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.bootstrap.MovedStart;
 import io.rialto.node.bootstrap.ReplicaRequester;
@@ -18,6 +19,7 @@ import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.repair.Restart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +41,12 @@ final class Admission {
   private final ReplicaRequester replica;
 
   Admission(
-      StartKind kind, RaftNode raft, DataDirectory directory, NodeOptions options, Closer resources)
+      StartKind kind,
+      RaftNode raft,
+      DataDirectory directory,
+      NodeOptions options,
+      Restart restart,
+      Closer resources)
       throws IOException {
     this.kind = kind;
     this.raft = raft;
@@ -66,13 +73,17 @@ final class Admission {
                 moved.leaderKnown();
               }
             });
-    voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, transport);
+    IdChange ids =
+        new IdChange(
+            path, membership.nodeId(), options.nodeId() == null, () -> restart.now("another id"));
+    voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, ids, transport);
     resources.register(voter::close);
     replica =
         new ReplicaRequester(
             directory.path(),
             membership,
             self,
+            ids,
             transport,
             raft.monitor()::ready,
             raft::haltAsRemoved);
@@ -109,7 +120,7 @@ final class Admission {
     if (kind.waitsForOthers() || membership.isReadReplica()) {
       settleWithoutWaiting();
     }
-    if (isFirstJoin()) {
+    if (isFirstJoin() && !membership.isNewcomer()) {
       DirectoryMark.joining(path).clear();
     }
     return true;

@@ -3,11 +3,11 @@ package io.rialto.node;
 import com.google.common.io.Closer;
 import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.RemovedException;
+import io.rialto.node.bootstrap.JoinMark;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
@@ -38,7 +38,7 @@ record DataDirectory(
 
   /** Writes nothing until the options, the cluster to join and the ports have been checked. */
   static DataDirectory claim(NodeConfig config, Restart restart, Closer resources)
-      throws StartException {
+      throws StartException, InterruptedException {
     NodeOptions options = config.options();
     try {
       TargetFormat.warning().ifPresent(LoggerFactory.getLogger(DataDirectory.class)::warn);
@@ -48,7 +48,8 @@ record DataDirectory(
       Path path = options.dataDirectory().toAbsolutePath();
       DirectoryAccess.requirePermissions(path);
       StartChecks.requireRestoredVoters(path, options);
-      Optional<JoinRecord> joined = joined(options, path, opened);
+      JoinStart joining = new JoinStart(options, path, opened);
+      Optional<JoinRecord> joined = joining.decide();
       Membership membership =
           joined
               .map(JoinRecord::membership)
@@ -56,6 +57,9 @@ record DataDirectory(
                   () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
       StartChecks.refuseIfFromBeforeARestore(membership, options);
       OwnAddress.resolve(path, membership, options);
+      if (joined.isPresent()) {
+        joined.get().requireAddress(options.address(), membership);
+      }
       Transport transport = opened.among(membership).within(membership.cluster());
       StartChecks.requireFreePorts(membership, options);
 
@@ -63,14 +67,11 @@ record DataDirectory(
       DiskGuard.requireRoom(options.diskThresholds(), DiskGuard.Disk.of(path));
       boolean mayBeEmpty =
           options.bootstrap() || joined.isPresent() || RestartRepair.isRebuilding(path);
-      Identity identity =
-          Identity.claim(path, membership.clusterId(), membership.nodeId(), mayBeEmpty);
+      String storedId = joined.isPresent() ? joining.storedId(joined.get()) : membership.nodeId();
+      Identity identity = Identity.claim(path, membership.clusterId(), storedId, mayBeEmpty);
       resources.register(DirectoryAccess.lock(path, membership.clusterId()));
       if (joined.isPresent()) {
-        if (JoinRecord.in(path).isEmpty()) {
-          DirectoryMark.joining(path).set("this directory has never held a log");
-        }
-        joined.get().keep(path);
+        identity = joining.store(joined.get(), identity);
         quotes = quotes.withDefaults(joined.get(), path);
       }
       transport.trackMembers(membership, quotes.proxies());
@@ -95,36 +96,10 @@ record DataDirectory(
     }
   }
 
-  /** What this node was told of the cluster that it joins; empty if it does not join one. */
-  private static Optional<JoinRecord> joined(
-      NodeOptions options, Path directory, Transport transport)
-      throws IOException, ForeignDirectoryException {
-    Optional<JoinRecord> before = JoinRecord.in(directory);
-    boolean wasReadReplica = before.filter(JoinRecord::isReadReplica).isPresent();
-    if (wasReadReplica && !options.isReadReplica()) {
-      throw new IllegalArgumentException(
-          directory
-              + " is a read replica's: start it with --join and --read-replica. A voter joins on an empty directory");
-    }
-    if (options.isReadReplica()
-        && !wasReadReplica
-        && (before.isPresent() || !Identity.isUnused(directory))) {
-      throw new IllegalArgumentException(
-          "--read-replica: "
-              + directory
-              + " is a voter's. A read replica joins on an empty directory");
-    }
-    if (options.join().isEmpty()) {
-      return Optional.empty();
-    }
-    if (before.isEmpty()) {
-      JoinRecord told =
-          JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport);
-      StartChecks.refuseIfAtAMembersAddress(directory, told);
-      return Optional.of(options.isReadReplica() ? told.asReadReplica() : told);
-    }
-    before.get().requireAddress(options.address());
-    return before;
+  /** Whether the node has no past here, so that it must get a vote floor before Ratis starts. */
+  boolean isBlank() throws IOException {
+    return Identity.isUnused(path)
+        || (membership.isNewcomer() && new JoinMark(path).isChangeable());
   }
 
   /** Holds the Raft port meanwhile, so that a second start of this node fails. */

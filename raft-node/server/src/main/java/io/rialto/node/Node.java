@@ -12,7 +12,6 @@ import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
-import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -78,7 +77,7 @@ public final class Node implements AutoCloseable {
         HealthPort healthPort = resources.register(new HealthPort(config.options().health()));
         directory.repairIfDue(healthPort);
         healthPort.busyWith(() -> "starting: checking the log");
-        node = new Node(config, directory, failStop, restart.purpose().isEmpty(), resources);
+        node = new Node(config, directory, failStop, restart, resources);
         node.health.serve(healthPort, node.scrubber);
         return node;
       } catch (IOException | RuntimeException e) {
@@ -96,7 +95,7 @@ public final class Node implements AutoCloseable {
       NodeConfig config,
       DataDirectory directory,
       FailStop failStop,
-      boolean isFirstStart,
+      Restart restart,
       Closer resources)
       throws IOException {
     this.resources = resources;
@@ -104,8 +103,9 @@ public final class Node implements AutoCloseable {
     membership = directory.membership();
     repair = directory.repair();
     NodeOptions options = config.options();
+    boolean isFirstStart = restart.purpose().isEmpty();
 
-    kind = StartKind.of(membership, Identity.isUnused(directory.path()), repair.floor());
+    kind = StartKind.of(membership, directory.isBlank(), repair.floor());
     StartChecks.adoptJar(directory.path(), config.machine(), kind);
     raft = openRaft(config, directory);
     VoteFloor floor = raft.storage().voteFloor();
@@ -115,7 +115,7 @@ public final class Node implements AutoCloseable {
     if (isFirstStart) {
       floor.riskDataLossWithout(options.riskDataLossWithout());
     }
-    admission = new Admission(kind, raft, directory, options, resources);
+    admission = new Admission(kind, raft, directory, options, restart, resources);
 
     status =
         new ClusterService(

@@ -35,7 +35,7 @@ sealed interface StartKind {
     return isEmpty ? new New() : new Existing();
   }
 
-  /** Whether Ratis has never run on the directory as it is now. */
+  /** Whether Ratis has never run on the directory as it is now, or only to ask for admission. */
   boolean isEmpty();
 
   /** Whether Ratis must wait until the others give a vote floor, or turn out to be empty too. */

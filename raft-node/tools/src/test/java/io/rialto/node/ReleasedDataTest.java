@@ -15,6 +15,7 @@ import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.backup.BackupMain;
+import io.rialto.node.bootstrap.IdChange;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.hosting.HostedMachine;
@@ -241,6 +242,7 @@ class ReleasedDataTest {
                 directory,
                 membership,
                 MemberProtos.of(joined.self()),
+                new IdChange(directory, "n2", false, () -> halts.add("restart")),
                 Transport.plainText(),
                 () -> true,
                 halts::add)) {

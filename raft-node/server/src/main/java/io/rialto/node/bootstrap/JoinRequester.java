@@ -4,10 +4,12 @@ import io.grpc.ManagedChannel;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.JoinReply;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -28,6 +30,7 @@ public final class JoinRequester implements AutoCloseable {
   private final io.rialto.proto.cluster.Member self;
   private final LeaderQuestions leader;
   private final LongSupplier appliedIndex;
+  private final IdChange ids;
   private final Thread thread = new Thread(this::join, "rialto-joining");
   private volatile String reason;
 
@@ -39,7 +42,9 @@ public final class JoinRequester implements AutoCloseable {
       Membership membership,
       io.rialto.proto.cluster.Member self,
       LongSupplier appliedIndex,
+      IdChange ids,
       Transport transport) {
+    this.ids = ids;
     this.appliedIndex = appliedIndex;
     this.membership = membership;
     this.self = self;
@@ -67,7 +72,7 @@ public final class JoinRequester implements AutoCloseable {
   private void join() {
     try {
       while (!isMember()) {
-        leader.ask(this::ask).ifPresent(this::explain);
+        leader.ask(this::ask).map(ids::after).ifPresent(this::explain);
         TimeUnit.MILLISECONDS.sleep(Limits.ROLL_CALL_MILLIS);
       }
       reason = null;
@@ -87,17 +92,32 @@ public final class JoinRequester implements AutoCloseable {
 
   /** Empty if the leader has given this node a vote. */
   private Optional<String> ask(ManagedChannel channel) {
+    JoinRequest request;
+    try {
+      request = request();
+    } catch (IOException e) {
+      return Optional.of("the data directory cannot be used: " + Reasons.of(e));
+    }
     JoinReply reply =
         MembershipGrpc.newBlockingStub(channel)
             .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
-            .join(
-                JoinRequest.newBuilder()
-                    .setClusterId(membership.clusterId())
-                    .setNewcomer(self)
-                    .setNewestRowForm(Chassis.DEVELOPMENT_FORM)
-                    .setAppliedLogIndex(appliedIndex.getAsLong())
-                    .build());
+            .join(request);
     return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);
+  }
+
+  private JoinRequest request() throws IOException {
+    long applied = appliedIndex.getAsLong();
+    if (applied > 0) {
+      // This request may make the node a voter.
+      ids.mark().end();
+    }
+    return JoinRequest.newBuilder()
+        .setClusterId(membership.clusterId())
+        .setNewcomer(self)
+        .setNewestRowForm(Chassis.DEVELOPMENT_FORM)
+        .setAppliedLogIndex(applied)
+        .setAcceptsAnotherId(ids.acceptsAnotherId())
+        .build();
   }
 
   @Override

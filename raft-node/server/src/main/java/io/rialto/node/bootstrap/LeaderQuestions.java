@@ -5,10 +5,10 @@ import io.grpc.StatusRuntimeException;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.PeerFailure;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,8 +44,9 @@ final class LeaderQuestions {
           return peers.callOnce(leader.get(), question);
         } catch (StatusRuntimeException refused) {
           return Optional.of(
-              Objects.requireNonNullElse(
-                  refused.getStatus().getDescription(), refused.getMessage()));
+              refused.getCause() == null && refused.getStatus().getDescription() != null
+                  ? refused.getStatus().getDescription()
+                  : "the leader at " + leader.get() + ": " + PeerFailure.of(refused));
         }
       }
       why = status.isPresent() ? "there is no leader" : why;

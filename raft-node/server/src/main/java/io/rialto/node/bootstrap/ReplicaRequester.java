@@ -40,6 +40,7 @@ public final class ReplicaRequester implements AutoCloseable {
   private final Path file;
   private final ReadReplicaRequest.Builder request;
   private final LeaderQuestions leader;
+  private final IdChange ids;
   private final BooleanSupplier isReady;
   private final Consumer<String> removed;
   private final Thread thread = new Thread(this::run, "rialto-replica");
@@ -54,12 +55,14 @@ public final class ReplicaRequester implements AutoCloseable {
       Path directory,
       Membership membership,
       Member self,
+      IdChange ids,
       Transport transport,
       BooleanSupplier isReady,
       Consumer<String> removed)
       throws IOException {
     this.file = directory.resolve(FILE);
     this.leader = new LeaderQuestions(membership, transport);
+    this.ids = ids;
     this.isReady = isReady;
     this.removed = removed;
     request =
@@ -101,7 +104,7 @@ public final class ReplicaRequester implements AutoCloseable {
   private void run() {
     try {
       while (!request.hasAdmission()) {
-        leader.ask(this::ask).ifPresent(this::explain);
+        leader.ask(this::ask).map(ids::after).ifPresent(this::explain);
         TimeUnit.MILLISECONDS.sleep(Limits.ROLL_CALL_MILLIS);
       }
       reason = null;
@@ -135,6 +138,7 @@ public final class ReplicaRequester implements AutoCloseable {
       } else if (!request.hasAdmission()) {
         DurableFiles.write(file, TextFormat.printer().printToString(reply.getAdmission()));
         request.setAdmission(reply.getAdmission());
+        ids.mark().end();
         LOG.info("this node is a read replica");
       }
       return Optional.empty();

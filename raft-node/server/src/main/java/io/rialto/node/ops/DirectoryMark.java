@@ -45,7 +45,7 @@ public final class DirectoryMark {
     return new DirectoryMark(DataFile.STATE_COPIED.in(dataDirectory));
   }
 
-  /** Of a node that began to join on an empty directory, and has not started Ratis yet. */
+  /** Of a node that began to join on an empty directory, and has not asked for a vote yet. */
   public static DirectoryMark joining(Path dataDirectory) {
     return new DirectoryMark(DataFile.JOINING.in(dataDirectory));
   }

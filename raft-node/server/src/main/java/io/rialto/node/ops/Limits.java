@@ -68,6 +68,15 @@ public final class Limits {
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 
+  /** A node with {@code --wait-for-cluster} pauses so long between two rounds of questions. */
+  public static final int JOIN_RETRY_MILLIS = 1_000;
+
+  /** A member offers an id to no second newcomer for so long. */
+  public static final int ID_OFFER_MILLIS = 60_000;
+
+  /** Offers that a member remembers. Beyond them, a newcomer may have to restart for its id. */
+  public static final int ID_OFFERS_MAX = 1_000;
+
   /** The leader sends the log to each read replica itself. */
   public static final int READ_REPLICAS_MAX = 16;
 

@@ -170,6 +170,15 @@ public final class Membership {
     met.putIfAbsent(node.id(), node);
   }
 
+  /** The same before Ratis is told of a newcomer. False if its id is another node's. */
+  public synchronized boolean claim(Member newcomer) {
+    if (isAnothers(newcomer)) {
+      return false;
+    }
+    meet(newcomer);
+    return true;
+  }
+
   /** Keeps an ID for one Raft address. Unlike {@link #meet}, it adds none of the {@link #hosts}. */
   public void reserve(String id, String raftAddress) {
     reserved.put(id, raftAddress);
@@ -232,6 +241,10 @@ public final class Membership {
 
   /** Whether an id is that of another node, of now or before: nobody finds a newcomer by it. */
   public boolean isAnothers(Member newcomer) {
+    if (listeners.contains(newcomer)) {
+      // The log wins over a newcomer that this node once tried to admit under that id.
+      return false;
+    }
     Member known = met.get(newcomer.id());
     String address = newcomer.raft().toString();
     return known == null

@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 /** What is in a node's data directory, as far as its identity is concerned. */
 public record NodeFiles(Path directory) {
 
-  /** Nothing but what mkfs or a killed write leaves; a missing directory is empty too. */
+  /** Nothing but what mkfs, a killed write or the first step of a join leaves, or no directory. */
   public boolean isEmpty() throws IOException {
     return children(directory).stream()
         .filter(child -> !DurableFiles.isTemporary(child))
+        .filter(child -> !child.endsWith(DataFile.JOINING.fileName()))
         .allMatch(child -> child.endsWith("lost+found") && Files.isDirectory(child));
   }
 
@@ -28,6 +29,18 @@ public record NodeFiles(Path directory) {
       Path votes = DataFile.VOTE.inGroup(group);
       String text = Files.exists(votes) ? Files.readString(votes, StandardCharsets.ISO_8859_1) : "";
       if (text.contains("term=") || text.startsWith(StoredVote.CHECKSUM_PREFIX)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether there is a log segment or a snapshot. */
+  public boolean hasEntries() throws IOException {
+    for (Path group : children(DataFile.RAFT.in(directory))) {
+      if (children(DataFile.LOG.inGroup(group)).stream()
+              .anyMatch(file -> file.getFileName().toString().startsWith("log_"))
+          || !children(DataFile.SNAPSHOTS.inGroup(group)).isEmpty()) {
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package io.rialto.node.ops;
 
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.shape.NodeIds;
 import io.rialto.proto.shape.SavedText;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.tls.NodeCertificates;
@@ -59,6 +60,13 @@ public final class NodeOptions {
   private List<String> join = List.of();
 
   @Option(
+      names = "--wait-for-cluster",
+      description =
+          "With --join: if no member answers, keep trying instead of exiting with code 21. /ready"
+              + " gives the reason meanwhile.")
+  private boolean waitsForCluster;
+
+  @Option(
       names = "--read-replica",
       description = "With --join: serve reads and never vote. The data directory keeps this role.")
   private boolean isReadReplica;
@@ -68,8 +76,8 @@ public final class NodeOptions {
       paramLabel = "RAFTHOST:PORT/HOST:PORT",
       description =
           "With --join: this node's Raft and client addresses. Default: the local address"
-              + " from which it reaches the cluster, with the same ports as the other nodes or"
-              + " the next free ones.")
+              + " from which it reaches the cluster, or with --tls a name for it in the certificate;"
+              + " and the ports of --listen, or else those of the other nodes or the next free ones.")
   private String address;
 
   @Option(
@@ -279,6 +287,9 @@ public final class NodeOptions {
     }
     moveTo("n");
     listen("n");
+    if (!join.isEmpty()) {
+      address("n");
+    }
     if (isReadReplica && join.isEmpty()) {
       throw new IllegalArgumentException("--read-replica needs --join");
     }
@@ -316,6 +327,15 @@ public final class NodeOptions {
     return nodeId;
   }
 
+  /** Whether a node with {@code --join} may get this id: that of {@code --id} or a successor. */
+  public boolean allowsId(String id) {
+    return nodeId == null || id.equals(nodeId) || NodeIds.succeeds(id, nodeId);
+  }
+
+  public boolean waitsForCluster() {
+    return waitsForCluster;
+  }
+
   public boolean isReadReplica() {
     return isReadReplica;
   }
@@ -330,6 +350,12 @@ public final class NodeOptions {
    */
   public String address() {
     return address;
+  }
+
+  /** The node with this id at the addresses of {@code --address}, if that is given. */
+  public Optional<Member> address(String id) {
+    return Optional.ofNullable(address)
+        .map(text -> named("--address", () -> Member.parseOne(id, text)));
   }
 
   /** The node with this id at the addresses of {@code --move-to}, if that is given. */

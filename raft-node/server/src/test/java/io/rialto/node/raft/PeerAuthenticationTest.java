@@ -12,10 +12,11 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.TestCa;
-import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.bootstrap.JoinQuestion;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
@@ -26,11 +27,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** A node's two ports with one CA in both CA files. A caller that passes gets UNIMPLEMENTED. */
 @Tag("full")
@@ -83,7 +86,10 @@ class PeerAuthenticationTest {
     String port = HERE + ":" + server.getPort();
     ManagedChannel channel = newcomer.to(port).build();
     try {
-      assertThatThrownBy(() -> JoinRecord.ask(List.of(port), null, null, newcomer))
+      NodeOptions options =
+          CommandLine.populateCommand(new NodeOptions(), "--data=" + work, "--join=" + port);
+      JoinQuestion question = new JoinQuestion(options, newcomer);
+      assertThatThrownBy(() -> question.ask(Optional.empty(), Optional.empty()))
           .hasMessageContainingAll("n4.example", "--peer-hosts");
       assertThat(call(channel)).isEqualTo(Status.Code.PERMISSION_DENIED);
       membership.setListeners(N4);

@@ -7,6 +7,8 @@ import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.PeerFailure;
+import io.rialto.node.ops.TakenId;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.RaftNode;
@@ -27,8 +29,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +49,9 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   /** Addresses that are tried for one question. */
   private static final int WAYS_TRIED_MAX = 100;
 
+  /** Room for an address and an id. */
+  private static final int INTRODUCE_BYTES_MAX = 2 * Limits.HOST_LENGTH_MAX;
+
   private static final Logger LOG = LoggerFactory.getLogger(MembershipService.class);
 
   private final RaftNode node;
@@ -53,6 +60,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   private final List<String> quoteProxies;
   private final Optional<Path> quoteKeys;
   private final ReachabilityProbe probe = new ReachabilityProbe();
+  private final IdOffers offers = new IdOffers();
   private final AtomicReference<String> warned = new AtomicReference<>();
 
   /**
@@ -74,12 +82,19 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
 
   @Override
   public void introduce(IntroduceRequest request, StreamObserver<Introduction> replies) {
+    if (request.getSerializedSize() > INTRODUCE_BYTES_MAX) {
+      refuse(replies, Status.INVALID_ARGUMENT, "the address or the id is too long", null);
+      return;
+    }
     Introduction.Builder introduction =
         Introduction.newBuilder()
             .setClusterId(membership.clusterId())
             .addAllMembers(MemberProtos.of(membership.members()))
             .addAllFormerIds(membership.formerIds())
             .addAllQuoteProxies(quoteProxies);
+    if (!request.getRaftEndpoint().isEmpty()) {
+      introduction.setOfferedId(offerId(request));
+    }
     try {
       if (quoteKeys.isPresent() && Files.exists(quoteKeys.get())) {
         introduction.addAllQuoteKeys(Files.readAllLines(quoteKeys.get()));
@@ -89,6 +104,14 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     } catch (IOException e) {
       refuse(replies, Status.UNAVAILABLE, "the quote keys cannot be read", e);
     }
+  }
+
+  private String offerId(IntroduceRequest request) {
+    Set<String> taken = new HashSet<>(membership.ids());
+    taken.addAll(membership.formerIds());
+    taken.addAll(node.storage().floors().idsElsewhere(request.getRaftEndpoint()));
+    taken.add(request.getRefusedId());
+    return offers.offer(request.getRaftEndpoint(), taken);
   }
 
   @Override
@@ -131,10 +154,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   /** Why a newcomer cannot be a member beside this node; empty if it can. */
   private String objection(Member newcomer) {
     return membership.isAnothers(newcomer)
-        ? membership.nodeId()
-            + " knows another node as "
-            + newcomer.id()
-            + ": join with another --id, on an empty directory"
+        ? TakenId.knownTo(membership.nodeId(), newcomer.id())
         : "";
   }
 
@@ -148,6 +168,9 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       return;
     }
     String objection = objection(request.getClusterId(), newcomer);
+    if (objection == null && request.getAcceptsAnotherId() && hasRival(newcomer)) {
+      objection = TakenId.knownTo(membership.nodeId(), newcomer.id());
+    }
     if (objection != null) {
       refuse(replies, Status.FAILED_PRECONDITION, objection, null);
       return;
@@ -159,6 +182,11 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
             () -> trial(newcomer, request.getNewestRowForm()))
         .thenApply(hasVote -> JoinReply.newBuilder().setHasVote(hasVote).build())
         .whenComplete((reply, failure) -> answer(newcomer, replies, reply, failure));
+  }
+
+  /** Whether a node at another address has prepared to join under the same id. */
+  private boolean hasRival(Member newcomer) {
+    return node.storage().floors().idsElsewhere(newcomer.raft().toString()).contains(newcomer.id());
   }
 
   @Override
@@ -296,12 +324,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         .filter(
             member -> member.id().equals(newcomer.id()) || member.raft().equals(newcomer.raft()))
         .findAny()
-        .map(
-            other ->
-                other.id()
-                    + " is a member already, at "
-                    + other.service()
-                    + ": join with another --id or --address, on an empty directory")
+        .map(TakenId::byMember)
         .orElse(null);
   }
 
@@ -332,15 +355,21 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     CompletableFuture<List<String>> down = probe.closed(ours);
     asked.add(
         ask(newcomer, TryWaysRequest.newBuilder().addAllEndpoints(ours).build())
-            .exceptionally(silent -> List.of(newcomer.id() + " does not answer at " + its.get(1)))
             .thenCombine(
                 down,
                 (closed, gone) ->
-                    closed.stream()
-                        .filter(one -> gone.stream().noneMatch(one::endsWith))
-                        .toList()));
+                    closed.stream().filter(one -> gone.stream().noneMatch(one::endsWith)).toList())
+            .exceptionally(failure -> List.of(unanswered(newcomer, failure))));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(done -> asked.stream().flatMap(one -> one.join().stream()).toList());
+  }
+
+  private static String unanswered(Member newcomer, Throwable failure) {
+    return newcomer.id()
+        + " does not answer at "
+        + newcomer.service()
+        + ": "
+        + PeerFailure.of(failure);
   }
 
   private CompletableFuture<List<String>> ask(Member member, TryWaysRequest question) {

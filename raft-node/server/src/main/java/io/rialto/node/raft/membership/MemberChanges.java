@@ -2,6 +2,7 @@ package io.rialto.node.raft.membership;
 
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.TakenId;
 import io.rialto.node.raft.EngineOrders;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -125,6 +126,7 @@ public final class MemberChanges {
     try {
       RaftServer.Division engine = server.getDivision(group);
       RaftConfiguration now = engine.getRaftConf();
+      requireOwnId(newcomer, now);
       RaftPeer peer = Configuration.peer(newcomer);
       if (now.getCurrentPeers().contains(peer)) {
         return CompletableFuture.completedFuture(true);
@@ -145,6 +147,32 @@ public final class MemberChanges {
     }
   }
 
+  /** Ratis compares peers by id alone. */
+  void requireOwnId(Member newcomer, RaftConfiguration now) throws IOException {
+    boolean isAnothers =
+        Configuration.member(now, newcomer.id())
+            .filter(logged -> !logged.equals(newcomer))
+            .filter(logged -> !membership.locate(logged).equals(newcomer))
+            .isPresent();
+    if (isAnothers && !membership.members().contains(newcomer)) {
+      throw taken(newcomer);
+    }
+  }
+
+  /**
+   * Ratis keeps the first address of an id, even if that never gets into the log. So of two
+   * newcomers with one id, only the first may reach it.
+   */
+  CompletableFuture<Void> claimId(Member newcomer) {
+    return membership.claim(newcomer)
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(taken(newcomer));
+  }
+
+  private IOException taken(Member newcomer) {
+    return new IOException(TakenId.knownTo(membership.nodeId(), newcomer.id()));
+  }
+
   /**
    * Each leader begins with a configuration: who has applied the latest one follows this leader.
    */
@@ -154,9 +182,9 @@ public final class MemberChanges {
   }
 
   private CompletableFuture<Void> letListen(Member newcomer, RaftConfiguration now) {
-    // The engine keeps its address even if it never gets into the log.
-    membership.meet(newcomer);
-    return change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer)))
+    return claimId(newcomer)
+        .thenCompose(
+            own -> change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer))))
         .thenRun(() -> LOG.info("{} is a learner now", newcomer.id()));
   }
 

@@ -57,6 +57,7 @@ public final class ReplicaChanges {
   private CompletableFuture<Long> admit(Member replica, Supplier<CompletableFuture<Void>> trial) {
     try {
       RaftConfiguration now = committed();
+      members.requireOwnId(replica, now);
       RaftPeer peer = Configuration.readReplica(replica);
       List<RaftPeer> replicas = new ArrayList<>(Configuration.readReplicas(now));
       if (replicas.contains(peer)) {
@@ -73,8 +74,8 @@ public final class ReplicaChanges {
       replicas.add(peer);
       return trial
           .get()
-          .thenRun(() -> membership.meet(replica))
-          .thenCompose(passed -> orders.change(now, now.getCurrentPeers(), replicas))
+          .thenCompose(passed -> members.claimId(replica))
+          .thenCompose(own -> orders.change(now, now.getCurrentPeers(), replicas))
           .thenRun(() -> LOG.info("{} is a read replica now", replica.id()))
           .thenCompose(added -> admit(replica, trial));
     } catch (IOException e) {

@@ -93,6 +93,14 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     return known.file();
   }
 
+  /** The ids that have announced a floor at another Raft address than this one. */
+  public List<String> idsElsewhere(String raftEndpoint) {
+    return known.all().stream()
+        .filter(floor -> !floor.getRaftEndpoint().equals(raftEndpoint))
+        .map(NodeFloor::getNodeId)
+        .toList();
+  }
+
   /**
    * Records the floor of another node, which this node has committed as leader. Blocks.
    *

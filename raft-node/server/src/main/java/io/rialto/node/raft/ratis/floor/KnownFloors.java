@@ -83,6 +83,10 @@ final class KnownFloors {
     return encoded;
   }
 
+  synchronized List<NodeFloor> all() {
+    return floors;
+  }
+
   KnownFile file() {
     return file;
   }

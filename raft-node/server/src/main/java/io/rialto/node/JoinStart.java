@@ -1,0 +1,168 @@
+package io.rialto.node;
+
+import io.rialto.node.bootstrap.JoinMark;
+import io.rialto.node.bootstrap.JoinQuestion;
+import io.rialto.node.bootstrap.JoinQuestion.NoAnswerException;
+import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.ops.AddressException;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.NodeFiles;
+import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides under which id and addresses a node with {@code --join} starts, and stores them. While
+ * its {@link JoinMark} allows a change, a start completes whatever a crash has left half written.
+ */
+final class JoinStart {
+  private static final Logger LOG = LoggerFactory.getLogger(JoinStart.class);
+
+  private final NodeOptions options;
+  private final Path directory;
+  private final JoinQuestion question;
+  private final JoinMark mark;
+
+  JoinStart(NodeOptions options, Path directory, Transport transport) {
+    this.options = options;
+    this.directory = directory;
+    question = new JoinQuestion(options, transport);
+    mark = new JoinMark(directory);
+  }
+
+  /** What this node is told of its cluster; empty if it joins none. Writes nothing. */
+  Optional<JoinRecord> decide()
+      throws IOException, ForeignDirectoryException, InterruptedException {
+    Optional<JoinRecord> before = JoinRecord.in(directory);
+    requireSameRole(before);
+    if (options.join().isEmpty()) {
+      if (options.address() != null) {
+        LOG.warn(
+            "--address is ignored beside --members. To bind other addresses than those in"
+                + " --members, use --listen");
+      }
+      return Optional.empty();
+    }
+    if (before.isEmpty()) {
+      JoinRecord told = ask(Optional.empty(), Optional.empty());
+      StartChecks.refuseIfAtAMembersAddress(directory, told);
+      return Optional.of(told);
+    }
+    return mark.isChangeable() ? Optional.of(reconsider(before.get())) : before;
+  }
+
+  private void requireSameRole(Optional<JoinRecord> before) throws IOException {
+    boolean wasReadReplica = before.filter(JoinRecord::isReadReplica).isPresent();
+    if (wasReadReplica && !options.isReadReplica()) {
+      throw new IllegalArgumentException(
+          directory
+              + " is a read replica's: start it with --join and --read-replica. A voter joins on an empty directory");
+    }
+    if (options.isReadReplica()
+        && !wasReadReplica
+        && (before.isPresent() || !Identity.isUnused(directory))) {
+      throw new IllegalArgumentException(
+          "--read-replica: "
+              + directory
+              + " is a voter's. A read replica joins on an empty directory");
+    }
+  }
+
+  private JoinRecord reconsider(JoinRecord before) throws IOException, InterruptedException {
+    Member stored = before.self();
+    Optional<Member> kept = Optional.of(stored).filter(question::keepsAddresses);
+    Optional<String> refusedId = mark.refusedId().filter(stored.id()::equals);
+    boolean keepsId = refusedId.isEmpty() && options.allowsId(stored.id());
+    return kept.isPresent() && keepsId ? before : ask(kept, refusedId);
+  }
+
+  private JoinRecord ask(Optional<Member> kept, Optional<String> refusedId)
+      throws IOException, InterruptedException {
+    try {
+      return question.ask(kept, refusedId);
+    } catch (NoAnswerException silence) {
+      if (!options.waitsForCluster()) {
+        throw new AddressException(
+            "--join: " + silence.getMessage() + ". To wait for one, add --wait-for-cluster", null);
+      }
+      return awaitAnswer(kept, refusedId, silence);
+    }
+  }
+
+  /** The node has nothing else open, so SIGTERM can end the process at any moment. */
+  private JoinRecord awaitAnswer(
+      Optional<Member> kept, Optional<String> refusedId, NoAnswerException first)
+      throws IOException, InterruptedException {
+    if (options.health() != null) {
+      options.health().requireFree("--health");
+    }
+    try (HealthPort health = new HealthPort(options.health())) {
+      String logged = "";
+      NoAnswerException latest = first;
+      while (true) {
+        String reason = "waiting for the cluster: " + latest.getMessage();
+        health.busyWith(() -> reason);
+        if (!reason.equals(logged)) {
+          LOG.warn("{}", reason);
+          logged = reason;
+        }
+        TimeUnit.MILLISECONDS.sleep(Limits.JOIN_RETRY_MILLIS);
+        try {
+          return question.ask(kept, refusedId);
+        } catch (NoAnswerException silence) {
+          latest = silence;
+        }
+      }
+    }
+  }
+
+  /** The id that the directory must have if it has one. Marks an empty one before all else. */
+  String storedId(JoinRecord told) throws IOException, ForeignDirectoryException {
+    if (new NodeFiles(directory).isEmpty()) {
+      mark.begin();
+    }
+    Optional<Identity> stored = mark.isChangeable() ? Identity.in(directory) : Optional.empty();
+    return stored.map(Identity::nodeId).orElse(told.self().id());
+  }
+
+  /** Stores what was decided, and returns the identity for it. The directory must be locked. */
+  Identity store(JoinRecord told, Identity stored) throws IOException, ForeignDirectoryException {
+    Optional<Member> before = JoinRecord.in(directory).map(JoinRecord::self);
+    if (before.isEmpty()) {
+      mark.begin();
+    }
+    Member self = told.self();
+    boolean isRenamed = !stored.nodeId().equals(self.id());
+    Optional<Member> former = before.filter(other -> !other.equals(self));
+    if (!mark.isChangeable()) {
+      if (isRenamed || former.isPresent()) {
+        throw new ForeignDirectoryException(
+            directory + " has got a log as " + stored.nodeId() + " during this start: start again");
+      }
+      mark.end();
+    }
+    former.ifPresent(
+        old ->
+            LOG.info(
+                "never admitted as {} at {}, this node joins as {} at {}",
+                old.id(),
+                old.addresses(),
+                self.id(),
+                self.addresses()));
+    told.keep(directory);
+    if (!isRenamed) {
+      return stored;
+    }
+    Identity renamed = new Identity(stored.clusterId(), self.id(), stored.incarnation(), 0);
+    renamed.write(directory);
+    return renamed;
+  }
+}
