@@ -1,29 +1,24 @@
 package io.rialto.node.bootstrap;
 
-import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
-import io.rialto.node.ops.CertificateFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.ops.PeerFailure;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import java.io.IOException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -115,24 +110,6 @@ final class PeerStatusClient implements AutoCloseable {
         .collect(Collectors.joining(". "));
   }
 
-  /** Without times, so that a lasting error is logged once. */
-  private static String describe(Throwable failure) {
-    Status status = Status.fromThrowable(failure);
-    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-      return "no answer within " + Limits.ROLL_CALL_ANSWER_MILLIS_MAX + " ms";
-    }
-    if (status.getCause() == null) {
-      return Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
-    }
-    String reasons = Reasons.of(status.getCause());
-    if (reasons.contains("Connection refused")) {
-      return "connection refused";
-    }
-    return Throwables.getRootCause(failure) instanceof UnknownHostException
-        ? "the host name is unknown"
-        : CertificateFailure.of(failure).orElse(reasons);
-  }
-
   private Optional<NodeStatus> answer(String id, ListenableFuture<NodeStatus> asked)
       throws InterruptedException {
     errors.remove(id);
@@ -141,7 +118,7 @@ final class PeerStatusClient implements AutoCloseable {
     } catch (ExecutionException noAnswer) {
       LOG.debug("{} does not say what it holds", id, noAnswer);
       Member.Address address = membership.locate(known.get(id)).service();
-      errors.put(id, id + " at " + address + ": " + describe(noAnswer.getCause()));
+      errors.put(id, id + " at " + address + ": " + PeerFailure.of(noAnswer.getCause()));
       return Optional.empty();
     }
   }
