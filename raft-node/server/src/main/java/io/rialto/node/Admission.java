@@ -3,6 +3,7 @@ package io.rialto.node;
 import com.google.common.io.Closer;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.bootstrap.IdChange;
+import io.rialto.node.bootstrap.JoinMark;
 import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.bootstrap.MovedStart;
 import io.rialto.node.bootstrap.ReplicaRequester;
@@ -15,6 +16,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Moves;
 import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.TakenId;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.jars.TakeoverGate;
@@ -37,6 +39,7 @@ final class Admission {
   private final Bootstrap bootstrap;
   private final MovedStart moved;
   private final boolean isMoving;
+  private final IdChange ids;
   private final JoinRequester voter;
   private final ReplicaRequester replica;
 
@@ -73,7 +76,7 @@ final class Admission {
                 moved.leaderKnown();
               }
             });
-    IdChange ids =
+    ids =
         new IdChange(
             path, membership.nodeId(), options.nodeId() == null, () -> restart.now("another id"));
     voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, ids, transport);
@@ -114,7 +117,11 @@ final class Admission {
     if (kind.waitsForOthers() && !bootstrap.await(this::setFloor)) {
       return false;
     }
-    if (isMoving && !moved.await(otherVoters(), raft.storage().voteFloor()::raise)) {
+    if (isMoving && !awaitMove()) {
+      return false;
+    }
+    if (isIdOfAMovedMember()) {
+      LOG.warn("{}", ids.after(TakenId.knownTo("the cluster", membership.nodeId())));
       return false;
     }
     if (kind.waitsForOthers() || membership.isReadReplica()) {
@@ -126,12 +133,20 @@ final class Admission {
     return true;
   }
 
-  /** Those of the stored configuration, or of the options if there is none. */
-  private List<Member> otherVoters() throws IOException {
+  /** Asks the voters of the stored configuration, or of the options if there is none. */
+  private boolean awaitMove() throws IOException, InterruptedException {
     Path group = StoredReplica.group(path, membership.clusterId());
     List<Member> stored = StoredReplica.otherVoters(group, membership);
     boolean isSole = stored.isEmpty() && StoredReplica.hasOnlyVoter(group, membership.nodeId());
-    return stored.isEmpty() && !isSole ? membership.others() : stored;
+    List<Member> others = stored.isEmpty() && !isSole ? membership.others() : stored;
+    return moved.await(others, isSole, raft.storage().voteFloor()::raise);
+  }
+
+  /** A node that was never admitted has not moved, so another one has joined under its id. */
+  private boolean isIdOfAMovedMember() throws IOException {
+    return !membership.isReadReplica()
+        && membership.moves().recorded(membership.nodeId()).isPresent()
+        && new JoinMark(path).isChangeable();
   }
 
   /** An empty node has its floor by now, and a read replica needs none. */

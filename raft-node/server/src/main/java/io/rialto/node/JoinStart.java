@@ -52,7 +52,7 @@ final class JoinStart {
       return Optional.empty();
     }
     if (before.isEmpty()) {
-      JoinRecord told = ask(Optional.empty(), Optional.empty());
+      JoinRecord told = ask(() -> question.ask(before, Optional.empty(), Optional.empty()));
       StartChecks.refuseIfAtAMembersAddress(directory, told);
       return Optional.of(told);
     }
@@ -81,25 +81,29 @@ final class JoinStart {
     Optional<Member> kept = Optional.of(stored).filter(question::keepsAddresses);
     Optional<String> refusedId = mark.refusedId().filter(stored.id()::equals);
     boolean keepsId = refusedId.isEmpty() && options.allowsId(stored.id());
-    return kept.isPresent() && keepsId ? before : ask(kept, refusedId);
+    return kept.isPresent() && keepsId
+        ? before
+        : ask(() -> question.ask(Optional.of(before), kept, refusedId));
   }
 
-  private JoinRecord ask(Optional<Member> kept, Optional<String> refusedId)
-      throws IOException, InterruptedException {
+  private interface Attempt {
+    JoinRecord run() throws AddressException, NoAnswerException;
+  }
+
+  private JoinRecord ask(Attempt attempt) throws IOException, InterruptedException {
     try {
-      return question.ask(kept, refusedId);
+      return attempt.run();
     } catch (NoAnswerException silence) {
       if (!options.waitsForCluster()) {
         throw new AddressException(
             "--join: " + silence.getMessage() + ". To wait for one, add --wait-for-cluster", null);
       }
-      return awaitAnswer(kept, refusedId, silence);
+      return awaitAnswer(attempt, silence);
     }
   }
 
   /** The node has nothing else open, so SIGTERM can end the process at any moment. */
-  private JoinRecord awaitAnswer(
-      Optional<Member> kept, Optional<String> refusedId, NoAnswerException first)
+  private JoinRecord awaitAnswer(Attempt attempt, NoAnswerException first)
       throws IOException, InterruptedException {
     if (options.health() != null) {
       options.health().requireFree("--health");
@@ -116,7 +120,7 @@ final class JoinStart {
         }
         TimeUnit.MILLISECONDS.sleep(Limits.JOIN_RETRY_MILLIS);
         try {
-          return question.ask(kept, refusedId);
+          return attempt.run();
         } catch (NoAnswerException silence) {
           latest = silence;
         }

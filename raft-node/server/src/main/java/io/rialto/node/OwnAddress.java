@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import io.rialto.node.bootstrap.JoinMark;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -35,7 +36,7 @@ final class OwnAddress {
     Optional<Member> recorded = moves.addressOf(given.id());
     if (wanted.isPresent()) {
       membership.startAt(wanted.get());
-    } else if (recorded.isPresent()) {
+    } else if (recorded.isPresent() && !new JoinMark(directory).isChangeable()) {
       Member moved = recorded.get();
       boolean hasMovedAlong = moves.home().orElse(moved).raft().equals(moved.raft());
       if (!hasMovedAlong && !given.raft().equals(moved.raft())) {

@@ -44,6 +44,8 @@ class JoinStartTest {
       Member.parseReachable(
           "n1", HERE + ":" + FreePorts.next() + "/" + HERE + ":" + FreePorts.next());
 
+  private volatile List<Member> replicas = List.of();
+
   @TempDir private Path work;
   private Path directory;
   private Server member;
@@ -71,6 +73,7 @@ class JoinStartTest {
                         Introduction.newBuilder()
                             .setClusterId("c")
                             .addMembers(first.toProto())
+                            .addAllReadReplicas(replicas.stream().map(Member::toProto).toList())
                             .build());
                     replies.onCompleted();
                   }
@@ -148,6 +151,17 @@ class JoinStartTest {
     }
 
     assertThat(claim("--address=" + address).id()).isEqualTo(writes < 3 ? "n2" : "n6");
+  }
+
+  @Test
+  void aReadReplicaThatHasMissedItsAdmissionKeepsItsId() throws Exception {
+    serve(Transport.plainText());
+    Member self = claim("--read-replica", "--address=" + address);
+    replicas = List.of(self);
+
+    assertRefused("--move-to", "--read-replica", "--address=" + HERE + ":1/" + HERE + ":2");
+
+    assertThat(claim("--read-replica", "--address=" + address)).isEqualTo(self);
   }
 
   private void keep(String id) throws IOException {

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.Closer;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
 import io.rialto.node.repair.Restart;
 import io.rialto.node.trading.HostedTrading;
+import io.rialto.proto.cluster.MemberMove;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -52,15 +56,17 @@ class JoiningTest {
       newcomers.add(this);
     }
 
-    Newcomer open() throws StartException, InterruptedException {
+    NodeConfig config() {
       Stream<String> own =
           Stream.of("--data=" + directory, "--address=" + address, "--disk-free-percent-min=0");
-      NodeConfig config =
-          NodeCluster.config(
-              Stream.concat(own, options.stream()),
-              new HostedTrading(MachineLimits.standard()),
-              NodeHooks.NONE);
-      node = Node.open(config, (code, why, cause) -> cluster.halts.add(code + " " + why), this);
+      return NodeCluster.config(
+          Stream.concat(own, options.stream()),
+          new HostedTrading(MachineLimits.standard()),
+          NodeHooks.NONE);
+    }
+
+    Newcomer open() throws StartException, InterruptedException {
+      node = Node.open(config(), (code, why, cause) -> cluster.halts.add(code + " " + why), this);
       return this;
     }
 
@@ -172,6 +178,50 @@ class JoiningTest {
 
     awaitVoters(3);
     assertThat(second.id()).isNotEqualTo(first.id());
+  }
+
+  @Test
+  void aReadReplicaYieldsItsIdToAVoterThatHasAFloor() throws Exception {
+    found();
+    Newcomer replica = new Newcomer("a", "--read-replica").open();
+    String id = replica.id();
+    Newcomer voter = new Newcomer("b", "--id=" + id);
+    String right = freeAddresses();
+    voter.options.add("--listen=" + right);
+    voter.open().node.start();
+    voter.stop();
+
+    replica.start();
+    await().atMost(PATIENCE).until(replica::isReady);
+    voter.address = right;
+    voter.open().start();
+
+    awaitVoters(2);
+    assertThat(voter.id()).isEqualTo(id);
+    assertThat(replica.id()).isNotEqualTo(id);
+  }
+
+  @Test
+  void aNewcomerDoesNotInheritTheMoveOfAMemberWithItsId() throws Exception {
+    found();
+    Newcomer late = new Newcomer("a");
+    String id;
+    try (Closer resources = Closer.create()) {
+      Membership own = DataDirectory.claim(late.config(), late, resources).membership();
+      id = own.nodeId();
+      MemberMove move =
+          MemberMove.newBuilder()
+              .setMember(Member.parseReachable(id, freeAddresses()).toProto())
+              .setClusterId(own.clusterId())
+              .setLogIndex(1)
+              .build();
+      own.moves().learn(List.of(move));
+    }
+
+    late.open().start();
+
+    awaitVoters(2);
+    assertThat(late.id()).isNotEqualTo(id);
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.hosting.TargetFormat;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.ratis.floor.FloorMark;
 import io.rialto.proto.cluster.ClusterGrpc;
@@ -216,6 +217,44 @@ class MemberMovesTest {
     cluster.start("n1");
 
     awaitStatus("n1", status -> status.getWaits().contains("waits for a leader among n2, n3"));
+  }
+
+  @Test
+  void aCopyFromTheTimeOfOneVoterTakesNoPartInARenumbering() throws IOException {
+    found("n1");
+    cluster.close();
+    Files.move(cluster.directoryOf("n1"), work.resolve("sole"));
+    found("n1", "n2", "n3");
+    cluster.close();
+    cluster = new NodeCluster(work, "n1", "n2", "n3");
+    Files.move(cluster.directoryOf("n1"), work.resolve("current"));
+    Files.move(work.resolve("sole"), cluster.directoryOf("n1"));
+
+    assertBothWait("n1", "n2");
+  }
+
+  @Test
+  void aVoterThatHasLostItsAddressesDoesNotCountAsMoving() throws IOException {
+    found("n1", "n2", "n3");
+    cluster.stopAll();
+    Files.delete(cluster.directoryOf("n3").resolve("addresses"));
+    Member before = cluster.members().get(1);
+    Member target = cluster.moveTo("n2");
+    cluster.editOptions(option -> option.replace(before.addresses(), target.addresses()));
+
+    assertBothWait("n3", "n2");
+  }
+
+  private void assertBothWait(String other, String mover) {
+    for (String id : List.of(other, mover)) {
+      cluster.start(id);
+      awaitStatus(id, status -> status.getWaits().contains("waits for a leader among"));
+    }
+    await()
+        .during(Duration.ofMillis(5 * Limits.ROLL_CALL_MILLIS))
+        .until(() -> cluster.status(other).getMoving() && cluster.status(mover).getMoving());
+    assertThat(cluster.status(other).getRenumbering()).isFalse();
+    assertThat(cluster.status(mover).getRenumbering()).isTrue();
   }
 
   @Test

@@ -77,6 +77,11 @@ class LocalMovesIT {
     cluster = ProcessCluster.open(folder, BuiltPrograms.find(), line -> {});
   }
 
+  private void restart(String id) throws IOException {
+    cluster.terminate(id);
+    cluster.launch(id);
+  }
+
   private void finishMove(String id) throws IOException, InterruptedException {
     String endpoint = cluster.file().node(id).endpoint();
     new LocalMoves(cluster).move(id, Optional.empty());
@@ -98,6 +103,11 @@ class LocalMovesIT {
     new MemberChanges(cluster).add("n2", Optional.empty());
     move("n2");
     move("n1");
+
+    interruptMove("n2");
+    cluster.launch("n2");
+    restart("n1");
+    finishMove("n2");
   }
 
   @Test
@@ -118,6 +128,8 @@ class LocalMovesIT {
     cluster.kill("n1");
     cluster.kill("n3");
     cluster.startNodes();
+    restart("n1");
+    restart("n3");
     finishMove("n2");
   }
 }

@@ -36,6 +36,7 @@ public final class LocalMoves {
         cluster.startNodes();
       }
     }
+    restartIfDivided();
     try (MoveOrders orders = orders()) {
       NodeStatus leader = requireLeader();
       if (to.isEmpty() && finish(id, leader, orders)) {
@@ -69,9 +70,31 @@ public final class LocalMoves {
 
   /** Records the addresses of {@code cluster.json}; returns the ids of those that were new. */
   public List<String> recordAll() throws ClusterException, InterruptedException {
+    restartIfDivided();
     try (MoveOrders orders = orders()) {
       requireLeader();
       return recordAll(orders);
+    }
+  }
+
+  /**
+   * After an interrupted move, a voter that was restarted alone follows the recorded addresses, and
+   * the others follow the file. Only a start of all voters gives each {@code --override-moves}.
+   */
+  private void restartIfDivided() throws ClusterException, InterruptedException {
+    if (!StoredMoves.contradict(cluster.file())) {
+      return;
+    }
+    Map<String, NodeStatus> answers = statuses();
+    List<String> voters = cluster.nodes();
+    List<NodeStatus> running =
+        voters.stream().filter(answers::containsKey).map(answers::get).toList();
+    long overriding = running.stream().filter(NodeStatus::getOverridesMoves).count();
+    if (overriding < running.size() && (overriding > 0 || voters.size() == 2)) {
+      for (String voter : voters) {
+        stop(voter);
+      }
+      cluster.startNodes();
     }
   }
 

@@ -37,7 +37,7 @@ public final class IdChange {
   }
 
   /** Acts on a leader's refusal, and gives the reason why the node is not ready. */
-  String after(String refusal) {
+  public String after(String refusal) {
     try {
       if (!isDue && TakenId.isIn(refusal, id) && mark.isChangeable()) {
         mark.refuse(id);

@@ -15,7 +15,8 @@ import java.util.Optional;
  * <p>A leader writes a learner into its log only after that node has stored entries, and gives it a
  * vote only after it has reported applied ones. The file {@code JOINING} goes before that report.
  * So a node with that file and without entries has acknowledged nothing, and no quorum counts it.
- * It takes a new vote floor at each start, since a floor belongs to an id at one address.
+ * It takes a new vote floor at each start, since a floor belongs to an id at one address. A read
+ * replica is added without entries, so {@link JoinQuestion} also asks whether the cluster has it.
  */
 public final class JoinMark {
   private static final String REFUSED = " the leader has refused the id ";

@@ -55,11 +55,14 @@ public final class JoinQuestion {
    * Tries the endpoints of {@code --join} in turn. An {@code --id} that is taken becomes the next
    * generation, as n1.2 after n1, because Ratis knows an id by its first address.
    *
+   * @param before what the node has stored. It stays if the cluster has that read replica, which is
+   *     added before it has an entry, and may have missed the reply.
    * @param kept the node at the addresses that it keeps; empty to take those of the options
    * @param refusedId the id that a leader has refused this node
    * @throws AddressException if the node has no address that its peers would accept
    */
-  public JoinRecord ask(Optional<Member> kept, Optional<String> refusedId)
+  public JoinRecord ask(
+      Optional<JoinRecord> before, Optional<Member> kept, Optional<String> refusedId)
       throws AddressException, NoAnswerException {
     Optional<Member> given = kept.or(() -> options.address(UNNAMED));
     if (given.isPresent()) {
@@ -68,7 +71,7 @@ public final class JoinQuestion {
     List<String> reasons = new ArrayList<>();
     for (String endpoint : options.join()) {
       try {
-        return askAt(endpoint, given, refusedId);
+        return askAt(endpoint, before, given, refusedId);
       } catch (AddressException own) {
         throw own;
       } catch (StatusRuntimeException | IOException noAnswer) {
@@ -78,12 +81,21 @@ public final class JoinQuestion {
     throw new NoAnswerException(reasons);
   }
 
-  private JoinRecord askAt(String endpoint, Optional<Member> given, Optional<String> refusedId)
+  private JoinRecord askAt(
+      String endpoint,
+      Optional<JoinRecord> before,
+      Optional<Member> given,
+      Optional<String> refusedId)
       throws IOException {
     PeerClient peers = new PeerClient(transport);
     try {
       Channel member = peers.channel(endpoint);
       Introduction told = introduce(member, IntroduceRequest.getDefaultInstance());
+      if (before.isPresent()
+          && before.get().isReadReplica()
+          && told.getReadReplicasList().contains(before.get().self().toProto())) {
+        return before.get();
+      }
       List<Member> members = told.getMembersList().stream().map(Member::of).toList();
       String addresses =
           given.isPresent()

@@ -39,6 +39,7 @@ public final class MovedStart implements AutoCloseable {
   /** The voters to ask, by id: those of this directory, and those that the others name. */
   private final Map<String, Member> asked = new TreeMap<>();
 
+  private boolean isSole;
   private volatile boolean isWaiting;
   private volatile boolean isRenumbering;
   private volatile boolean isClosed;
@@ -90,10 +91,12 @@ public final class MovedStart implements AutoCloseable {
    * Blocks until Ratis may start.
    *
    * @param others the other voters, as the directory has them
+   * @param isSole whether the directory has this node as the only voter
    * @return false if the node is stopped before
    */
-  public boolean await(List<Member> others, FloorStore floors)
+  public boolean await(List<Member> others, boolean isSole, FloorStore floors)
       throws InterruptedException, IOException {
+    this.isSole = isSole;
     others.forEach(this::meet);
     membership.others().forEach(this::meet);
     String logged = null;
@@ -129,6 +132,7 @@ public final class MovedStart implements AutoCloseable {
         statuses.stream()
             .filter(status -> status.getRole() == Role.LEADER)
             .max(Comparator.comparingLong(NodeStatus::getTerm));
+    isRenumbering = mayRenumber() && leader.isEmpty();
     if (leader.isPresent()) {
       return tookBarrier(leader.get(), statuses, floors);
     }
@@ -145,18 +149,30 @@ public final class MovedStart implements AutoCloseable {
     Optional<OtherVoter> only =
         OtherVoter.among(agreeing, self.id()).filter(other -> !other.status().getMoving());
     if (only.isPresent()) {
+      isRenumbering = false;
       return tookFloorOf(only.get(), floors);
     }
-    isRenumbering =
-        statuses.stream().allMatch(status -> status.getLeaderId().isEmpty())
+    boolean mayStart =
+        isRenumbering
+            && statuses.stream().allMatch(status -> status.getLeaderId().isEmpty())
             && isRenumbered(agreeing);
-    if (isRenumbering) {
+    if (mayStart) {
       LOG.warn(
           "a quorum has new addresses, so {} starts without a vote floor. Record them with `rialto"
               + " cluster move --keep-data`",
           self.id());
     }
-    return isRenumbering;
+    return mayStart;
+  }
+
+  /**
+   * Whether this node may start without a floor if a quorum does. A directory from the time of one
+   * voter never may, because it would elect itself. A node that waits only since it has lost its
+   * record of moves is no evidence that a quorum moves.
+   */
+  private boolean mayRenumber() {
+    return !isSole
+        && (moves.areOverridden() || (moves.inForce(self.id()).isEmpty() && !moves.wasDamaged()));
   }
 
   private boolean tookFloorOf(OtherVoter only, FloorStore floors) throws IOException {
@@ -178,10 +194,8 @@ public final class MovedStart implements AutoCloseable {
    */
   private boolean isRenumbered(List<NodeStatus> agreeing) {
     boolean isForced = moves.areOverridden();
-    long others =
-        agreeing.stream().filter(it -> isForced || it.getMoving() || it.getRenumbering()).count();
-    return (isForced || (moves.inForce(self.id()).isEmpty() && !moves.wasDamaged()))
-        && 2 * (others + 1) > asked.size() + 1;
+    long others = agreeing.stream().filter(it -> isForced || it.getRenumbering()).count();
+    return 2 * (others + 1) > asked.size() + 1;
   }
 
   /** The barrier follows the status, so the leader has committed it without the old address. */
@@ -271,7 +285,7 @@ public final class MovedStart implements AutoCloseable {
     return isWaiting;
   }
 
-  /** Whether it has started without a floor, as one of a quorum with new addresses. Any thread. */
+  /** Whether it is ready to start without a floor beside a quorum, or has done so. Any thread. */
   public boolean isRenumbering() {
     return isRenumbering;
   }

@@ -132,7 +132,7 @@ public final class ReplicaRequester implements AutoCloseable {
       ReadReplicaReply reply =
           MembershipGrpc.newBlockingStub(channel)
               .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .joinAsReadReplica(request.build());
+              .joinAsReadReplica(request.setAcceptsAnotherId(ids.acceptsAnotherId()).build());
       if (!reply.hasAdmission()) {
         removed.accept("this read replica was removed");
       } else if (!request.hasAdmission()) {

@@ -89,7 +89,7 @@ class PeerAuthenticationTest {
       NodeOptions options =
           CommandLine.populateCommand(new NodeOptions(), "--data=" + work, "--join=" + port);
       JoinQuestion question = new JoinQuestion(options, newcomer);
-      assertThatThrownBy(() -> question.ask(Optional.empty(), Optional.empty()))
+      assertThatThrownBy(() -> question.ask(Optional.empty(), Optional.empty(), Optional.empty()))
           .hasMessageContainingAll("n4.example", "--peer-hosts");
       assertThat(call(channel)).isEqualTo(Status.Code.PERMISSION_DENIED);
       membership.setListeners(N4);

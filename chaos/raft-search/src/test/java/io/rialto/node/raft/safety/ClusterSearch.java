@@ -338,6 +338,7 @@ final class ClusterSearch {
     if (choice == 0 && budget.canDoWithout(member)) {
       trace.add("a second process gets the id of " + member);
       WholeNode twin = cluster.stray(member.name, cluster.newAddress(), WholeNode.Role.LISTED);
+      twin.expectHalts(Set.of(ExitCode.IDENTITY), member.hasMoved());
       twin.start(List.of(cluster.commandLine(twin).get(0), "--bootstrap"));
       schedule.runUntil(STRAY_WAIT, () -> false);
       twin.raft().ifPresent(running -> trace.reach(RareState.SECOND_PROCESS_WITH_A_MEMBERS_ID));

@@ -49,6 +49,7 @@ final class WholeNode extends Host {
   /** How it is started: as one of {@code --members}, or with {@code --join}. */
   Role role;
 
+  private final Address first;
   private final WholeCluster cluster;
   private final Set<ExitCode> expectedHalts = ConcurrentHashMap.newKeySet();
   private volatile Run run;
@@ -73,7 +74,12 @@ final class WholeNode extends Host {
     this.name = name;
     this.address = address;
     given = address;
+    first = address;
     this.role = role;
+  }
+
+  boolean hasMoved() {
+    return !address.equals(first);
   }
 
   void start(List<String> options) {

@@ -90,6 +90,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         Introduction.newBuilder()
             .setClusterId(membership.clusterId())
             .addAllMembers(MemberProtos.of(membership.members()))
+            .addAllReadReplicas(MemberProtos.of(membership.readReplicas()))
             .addAllFormerIds(membership.formerIds())
             .addAllQuoteProxies(quoteProxies);
     if (!request.getRaftEndpoint().isEmpty()) {
@@ -203,6 +204,12 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         request.hasAdmission()
             ? notLeaderOf(request.getClusterId())
             : objection(request.getClusterId(), replica);
+    if (objection == null
+        && request.getAcceptsAnotherId()
+        && !membership.readReplicas().contains(replica)
+        && hasRival(replica)) {
+      objection = TakenId.knownTo(membership.nodeId(), replica.id());
+    }
     if (objection == null && !node.machine().standing().has(Feature.READ_REPLICAS)) {
       objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
     }
