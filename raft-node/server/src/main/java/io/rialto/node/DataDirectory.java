@@ -3,6 +3,7 @@ package io.rialto.node;
 import com.google.common.io.Closer;
 import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.RemovedException;
+import io.rialto.node.bootstrap.JoinAddress;
 import io.rialto.node.bootstrap.JoinMark;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.TargetFormat;
@@ -61,6 +62,9 @@ record DataDirectory(
         joined.get().requireAddress(options.address(), membership);
       }
       Transport transport = opened.among(membership).within(membership.cluster());
+      if (options.moveTo(membership.nodeId()).isPresent()) {
+        JoinAddress.requireCertified("--move-to", membership.self(), transport);
+      }
       StartChecks.requireFreePorts(membership, options);
 
       PrivateFiles.createDirectory(path);

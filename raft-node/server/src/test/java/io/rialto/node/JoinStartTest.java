@@ -124,6 +124,7 @@ class JoinStartTest {
     assertThat(directory).doesNotExist();
 
     assertThat(claim(named).raft().host()).isEqualTo("localhost");
+    assertRefused("--move-to: the members would refuse " + HERE, named, "--move-to=" + address);
   }
 
   @Test

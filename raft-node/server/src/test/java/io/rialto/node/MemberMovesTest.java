@@ -167,6 +167,39 @@ class MemberMovesTest {
     assertThat(move(running)).isZero();
   }
 
+  @Test
+  void aMoveIsRefusedIfTheVotersCannotReachTheNewRaftPort() {
+    found("n1", "n2", "n3");
+    String id = follower();
+    cluster.stop(id);
+    Member target = cluster.moveTo(id);
+    cluster.addOptions("--listen=127.0.0.1:" + FreePorts.next() + "/" + target.service());
+    cluster.open(id);
+    cluster.launch(id);
+    awaitStatus(id, NodeStatus::getMoving);
+
+    assertThatThrownBy(() -> moveOnceGone(target))
+        .hasMessageContaining("cannot connect to " + target.raft());
+  }
+
+  @Test
+  void aMovedNodeThatHasLostItsAddressesSaysWhereTheClusterHasIt() throws IOException {
+    found("n1", "n2", "n3");
+    String id = follower();
+    cluster.stop(id);
+    Member target = startElsewhere(id);
+    moveOnceGone(target);
+    cluster.awaitReady();
+    cluster.stop(id);
+    Files.delete(cluster.directoryOf(id).resolve("addresses"));
+
+    cluster.moveTo(id);
+    cluster.open(id);
+    cluster.launch(id);
+
+    awaitStatus(id, status -> status.getWaits().contains("--move-to " + target.addresses()));
+  }
+
   private void assertRefused(Member target, String why) {
     assertThatThrownBy(() -> move(target))
         .isInstanceOf(StatusRuntimeException.class)

@@ -49,7 +49,7 @@ class LocalMovesIT {
 
   private void move(String id) throws IOException, InterruptedException {
     ClusterFile.Node before = cluster.file().node(id);
-    new LocalMoves(cluster).move(id, Optional.empty());
+    new LocalMoves(cluster, line -> {}).move(id, Optional.empty());
     ClusterFile.Node after = ClusterFile.load(folder).node(id);
     assertThat(after.raftEndpoint()).isNotEqualTo(before.raftEndpoint());
     assertThat(after.data()).isEqualTo(before.data());
@@ -84,7 +84,7 @@ class LocalMovesIT {
 
   private void finishMove(String id) throws IOException, InterruptedException {
     String endpoint = cluster.file().node(id).endpoint();
-    new LocalMoves(cluster).move(id, Optional.empty());
+    new LocalMoves(cluster, line -> {}).move(id, Optional.empty());
     assertThat(cluster.file().node(id).endpoint()).isEqualTo(endpoint);
     assertServes();
   }
@@ -117,7 +117,7 @@ class LocalMovesIT {
     ClusterFile.Node other = cluster.file().node("n1");
     Optional<NodeAddresses> taken =
         Optional.of(new NodeAddresses(other.raftEndpoint(), other.endpoint()));
-    assertThatThrownBy(() -> new LocalMoves(cluster).move("n2", taken))
+    assertThatThrownBy(() -> new LocalMoves(cluster, line -> {}).move("n2", taken))
         .hasMessageContaining("nothing was changed");
     move("n2");
 

@@ -22,6 +22,7 @@ public final class DistantMoves {
   private final ClientOptions reached;
   private final Duration patience;
   private final Consumer<String> progress;
+  private final long startNanos = System.nanoTime();
 
   /**
    * @param reached some of the nodes, with the login that counts there
@@ -39,7 +40,7 @@ public final class DistantMoves {
    * @param said its number or id
    */
   public String move(String said, NodeAddresses to) throws ClusterException, InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = startNanos + patience.toNanos();
     ClusterCensus census = discover(to);
     NodeStatus head = census.own().orElseThrow().head();
     MoveOrders.requireFormat(head);
@@ -127,8 +128,9 @@ public final class DistantMoves {
 
   private void pause(long deadline, String lacking) throws ClusterException, InterruptedException {
     if (System.nanoTime() - deadline >= 0) {
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
       throw new ClusterException(
-          "after " + patience.toSeconds() + " s " + lacking + "; the same command waits again");
+          "after " + seconds + " s " + lacking + "; the same command waits again");
     }
     TimeUnit.NANOSECONDS.sleep(ClusterLimits.DISTANT_LOOK_EVERY.toNanos());
   }

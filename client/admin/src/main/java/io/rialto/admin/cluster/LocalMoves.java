@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Moves nodes of a cluster of processes, with their data.
@@ -17,9 +18,11 @@ import java.util.Optional;
  */
 public final class LocalMoves {
   private final ProcessCluster cluster;
+  private final Consumer<String> progress;
 
-  public LocalMoves(ProcessCluster cluster) {
+  public LocalMoves(ProcessCluster cluster, Consumer<String> progress) {
     this.cluster = cluster;
+    this.progress = progress;
   }
 
   /**
@@ -55,6 +58,9 @@ public final class LocalMoves {
         return;
       }
       requireUsable(node, moved);
+      progress.accept(
+          "moving %s to %s; after an interruption, run `cluster move %1$s --keep-data`"
+              .formatted(id, MoveOrders.addresses(target)));
       if (isVoter && cluster.nodes().size() == 2) {
         renumber(moved, orders);
       } else {
@@ -85,11 +91,12 @@ public final class LocalMoves {
     if (!StoredMoves.contradict(cluster.file())) {
       return;
     }
-    Map<String, NodeStatus> answers = statuses();
     List<String> voters = cluster.nodes();
-    List<NodeStatus> running =
-        voters.stream().filter(answers::containsKey).map(answers::get).toList();
-    long overriding = running.stream().filter(NodeStatus::getOverridesMoves).count();
+    List<String> running = voters.stream().filter(cluster::isRunning).toList();
+    for (String voter : running) {
+      new MemberWait(cluster).awaitStatus(voter, "to answer", status -> true, line -> {});
+    }
+    long overriding = statuses().values().stream().filter(NodeStatus::getOverridesMoves).count();
     if (overriding < running.size() && (overriding > 0 || voters.size() == 2)) {
       for (String voter : voters) {
         stop(voter);

@@ -73,8 +73,8 @@ record PeerFindings(List<NodeStatus> statuses) {
         .map(
             node ->
                 node.getNodeId()
-                    + " runs with --override-moves: record the addresses with `cluster move"
-                    + " --keep-data`, and restart it without that option")
+                    + " runs with --override-moves: restart it without that option once `cluster"
+                    + " move --keep-data` has recorded the addresses")
         .toList();
   }
 

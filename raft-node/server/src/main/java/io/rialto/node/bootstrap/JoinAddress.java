@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses and checks the addresses that a node advertises when it joins. Blocks. */
-final class JoinAddress {
+public final class JoinAddress {
   private static final int PORT_MAX = 65_535;
 
   private JoinAddress() {}
@@ -114,13 +114,17 @@ final class JoinAddress {
                     .findFirst());
   }
 
-  static void requireCertified(Member self, Transport transport) throws AddressException {
+  /** Refuses addresses, given by that option, which peers would refuse in a TLS handshake. */
+  public static void requireCertified(String option, Member self, Transport transport)
+      throws AddressException {
     Optional<String> host = uncertified(self, transport);
     if (host.isPresent()) {
       throw new AddressException(
-          "--address: the members would refuse %s in TLS, because this node's certificate is for %s. Use one of these, or add the host with `rialto certs --hosts`"
+          "%s: the members would refuse %s in TLS, because this node's certificate is for %s. Use one of these, or add the host with `rialto certs --hosts`"
               .formatted(
-                  host.get(), String.join(", ", transport.certificates().orElseThrow().hosts())),
+                  option,
+                  host.get(),
+                  String.join(", ", transport.certificates().orElseThrow().hosts())),
           null);
     }
   }

@@ -66,7 +66,7 @@ public final class JoinQuestion {
       throws AddressException, NoAnswerException {
     Optional<Member> given = kept.or(() -> options.address(UNNAMED));
     if (given.isPresent()) {
-      JoinAddress.requireCertified(given.get(), transport);
+      JoinAddress.requireCertified("--address", given.get(), transport);
     }
     List<String> reasons = new ArrayList<>();
     for (String endpoint : options.join()) {

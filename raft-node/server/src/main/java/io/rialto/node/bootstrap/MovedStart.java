@@ -40,6 +40,7 @@ public final class MovedStart implements AutoCloseable {
   private final Map<String, Member> asked = new TreeMap<>();
 
   private boolean isSole;
+  private volatile Optional<PortHolder> raftPort = Optional.empty();
   private volatile boolean isWaiting;
   private volatile boolean isRenumbering;
   private volatile boolean isClosed;
@@ -81,8 +82,9 @@ public final class MovedStart implements AutoCloseable {
     return membership.moves().addressOf(self.id()).orElse(self).raft().equals(self.raft());
   }
 
-  /** From now on the node's status says that it waits. */
-  public void begin() {
+  /** From now on the node's status says that it waits, and voters can try its Raft port. */
+  public void begin() throws IOException {
+    raftPort = Optional.of(new PortHolder(membership.listening().raft()));
     isWaiting = true;
     reason = self.id() + " has a new address, and asks the other voters";
   }
@@ -98,7 +100,10 @@ public final class MovedStart implements AutoCloseable {
       throws InterruptedException, IOException {
     this.isSole = isSole;
     others.forEach(this::meet);
-    membership.others().forEach(this::meet);
+    // A joined node's list is from its join, and may have only voters that were removed since.
+    if (!isSole || !membership.isNewcomer()) {
+      membership.others().forEach(this::meet);
+    }
     String logged = null;
     while (!isClosed && !mayStart(floors)) {
       if (!reason.equals(logged)) {
@@ -114,6 +119,7 @@ public final class MovedStart implements AutoCloseable {
     moves.settle(self);
     isWaiting = false;
     reason = null;
+    raftPort.ifPresent(PortHolder::close);
     return true;
   }
 
@@ -140,8 +146,9 @@ public final class MovedStart implements AutoCloseable {
         self.id()
             + " has a new address, and waits for a leader among "
             + String.join(", ", asked.keySet())
-            + ". Start them. If they cannot elect one without this node, see"
-            + " docs/operating/members.md";
+            + ". If they run and cannot elect one without this node, see"
+            + " docs/operating/members.md#"
+            + (asked.size() == 1 ? "one-or-two-voters" : "renumbering-a-cluster");
     if (!isWhereRecorded(membership)) {
       return false;
     }
@@ -211,8 +218,8 @@ public final class MovedStart implements AutoCloseable {
     if (!looksHere(leader) || !isKnown) {
       reason =
           leader.getRowForm() >= firstFormat
-              ? self.id()
-                  + " waits at a new address. To move it there, run `rialto cluster move "
+              ? whereItWaits()
+                  + " To move it here, run `rialto cluster move "
                   + self.id()
                   + " --keep-data --to "
                   + self.addresses()
@@ -220,7 +227,8 @@ public final class MovedStart implements AutoCloseable {
               : self.id()
                   + " cannot move before storage format "
                   + firstFormat
-                  + ": start it at its old address, and run `rialto cluster upgrade`";
+                  + ": start it at its old address, and see"
+                  + " docs/operating/upgrade.md#addresses-before-format-10";
       return false;
     }
     var channel = peers.channel(membership.locate(asked.get(id)));
@@ -240,6 +248,18 @@ public final class MovedStart implements AutoCloseable {
         barrier.get().logIndex(),
         barrier.get().term());
     return true;
+  }
+
+  /** Options from before a recorded move bring a node here too. */
+  private String whereItWaits() {
+    return moves
+        .addressOf(self.id())
+        .filter(recorded -> !recorded.raft().equals(self.raft()))
+        .map(
+            recorded ->
+                "the cluster has %s at %2$s. If that is right, restart it with --move-to %2$s."
+                    .formatted(self.id(), recorded.addresses()))
+        .orElse(self.id() + " waits at a new address.");
   }
 
   /** Whether that node sends this one's Raft requests here. */
@@ -304,6 +324,7 @@ public final class MovedStart implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    raftPort.ifPresent(PortHolder::close);
     peers.disconnect();
   }
 }

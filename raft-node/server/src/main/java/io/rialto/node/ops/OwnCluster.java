@@ -127,7 +127,7 @@ public final class OwnCluster {
     }
     Map<String, Long> met = new TreeMap<>(strangers);
     return met.isEmpty()
-        ? outsiders.values().stream().sorted().findFirst()
+        ? outsiders.values().stream().min(String::compareTo)
         : Optional.of(describe(met));
   }
 

@@ -71,7 +71,7 @@ class RaftSearchTest {
                   RareState.READ_REPLICA_MOVED,
                   1799104329381L,
                   RareState.LEADER_LOST_DURING_MOVE,
-                  1799104329383L,
+                  1799117275507L,
                   RareState.SOLE_VOTER_MOVED,
                   1799104674240L,
                   RareState.RENUMBERING),

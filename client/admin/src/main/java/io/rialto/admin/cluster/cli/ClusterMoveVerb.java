@@ -84,7 +84,7 @@ final class ClusterMoveVerb extends SuccessorVerb {
     List<String> recorded =
         byHand().isMeant()
             ? byHand().moves(error).recordAll()
-            : new LocalMoves(choice().openRunning(error)).recordAll();
+            : new LocalMoves(choice().openRunning(error), error::println).recordAll();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     recorded.forEach(json.putArray("nodes")::add);
     return new Outcome(
@@ -109,7 +109,7 @@ final class ClusterMoveVerb extends SuccessorVerb {
     ProcessCluster cluster = choice().openRunning(error);
     String id = resolve(said, cluster);
     requireNode(cluster, id);
-    new LocalMoves(cluster).move(id, to);
+    new LocalMoves(cluster, error::println).move(id, to);
     if (cluster.nodes().equals(List.of(id)) && Companions.isRunning(cluster.directory())) {
       // No other voter could tell it the new address.
       Companions.restartConsole(cluster.directory(), Programs.below(Checkout.root()));

@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.admin;
 
+import com.google.common.base.Ticker;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -60,7 +61,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   private final List<String> quoteProxies;
   private final Optional<Path> quoteKeys;
   private final ReachabilityProbe probe = new ReachabilityProbe();
-  private final IdOffers offers = new IdOffers();
+  private final IdOffers offers = new IdOffers(Ticker.systemTicker());
   private final AtomicReference<String> warned = new AtomicReference<>();
 
   /**

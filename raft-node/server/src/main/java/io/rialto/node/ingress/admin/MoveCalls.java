@@ -84,7 +84,7 @@ final class MoveCalls implements AutoCloseable {
     if (current.equals(target) && recorded.or(() -> logged).equals(Optional.of(target))) {
       return MoveMemberReply.getDefaultInstance();
     }
-    requireReachedByAll(target, there, needsFloor);
+    requireReachedByAll(target, needsFloor);
     node.storage().floors().follow(target, formers);
     sequencer
         .log(
@@ -192,12 +192,11 @@ final class MoveCalls implements AutoCloseable {
   }
 
   /** A recorded address overrides each node's own, so a wrong one could cost the quorum. */
-  private void requireReachedByAll(Member target, NodeStatus there, boolean needsFloor) {
+  private void requireReachedByAll(Member target, boolean needsFloor) {
     TryWaysRequest.Builder ways =
-        TryWaysRequest.newBuilder().addEndpoints(target.service().toString());
-    if (!there.getMoving()) {
-      ways.addEndpoints(target.raft().toString());
-    }
+        TryWaysRequest.newBuilder()
+            .addEndpoints(target.service().toString())
+            .addEndpoints(target.raft().toString());
     List<String> faults = new ArrayList<>();
     for (Member voter : membership.members()) {
       Optional<NodeStatus> status =
