@@ -178,7 +178,7 @@ final class Admission {
 
   /** To be called once Ratis runs; returns at once. */
   void started() {
-    bootstrap.started(this::hasDataAndNoLeader);
+    bootstrap.started(() -> hasDataAndNoLeader() || isForsakenReplica());
     switch (kind.membershipStep()) {
       case HALT_IF_REMOVED -> raft.haltLaterIfRemoved();
       case JOIN_AS_VOTER -> voter.start();
@@ -213,6 +213,13 @@ final class Admission {
   private String withJoinReason(String sentence) {
     String first = joinReason();
     return first == null ? sentence : first + ". " + sentence;
+  }
+
+  /** A read replica has no election timer, so it goes on naming a leader that has left it. */
+  private boolean isForsakenReplica() {
+    return membership.isReadReplica()
+        && membership.moves().home().isPresent()
+        && !raft.monitor().ready();
   }
 
   private boolean hasDataAndNoLeader() {

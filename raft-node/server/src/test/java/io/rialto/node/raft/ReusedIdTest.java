@@ -67,7 +67,9 @@ class ReusedIdTest {
   @Test
   @Order(2)
   void entriesForAReusedIdGoToItsNewAddress() {
-    add(cluster.startReadReplica("r1"));
+    Member reused = cluster.startReadReplica("r1");
+    cluster.ids().forEach(id -> cluster.membershipOf(id).meet(reused));
+    add(reused);
 
     cluster.awaitAgreementAt(cluster.add("alice", "reused").index());
     assertThat(cluster.halts()).isEmpty();
