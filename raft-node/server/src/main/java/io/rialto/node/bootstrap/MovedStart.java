@@ -286,13 +286,16 @@ public final class MovedStart implements AutoCloseable {
     return statuses;
   }
 
-  /** Empty unless a node of this cluster answers. Learns the moves and voters that it knows. */
+  /**
+   * Empty unless another node of this cluster answers. Learns the moves and voters that it knows.
+   */
   private Optional<NodeStatus> status(String endpoint) throws IOException {
     ManagedChannel channel = peers.channel(endpoint);
     channel.resetConnectBackoff();
     Optional<NodeStatus> status =
         PeerClient.status(endpoint, channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX)
-            .filter(told -> !isClosed && membership.cluster().includes(told));
+            .filter(told -> !isClosed && membership.cluster().includes(told))
+            .filter(told -> !told.getAdvertised().equals(self.toProto()));
     if (status.isPresent()) {
       moves.learn(status.get().getMovesList());
       status.get().getMembersList().stream().map(Member::of).forEach(this::meet);
