@@ -59,8 +59,13 @@ public final class LocalMoves {
       }
       requireUsable(node, moved);
       progress.accept(
-          "moving %s to %s; after an interruption, run `cluster move %1$s --keep-data`"
-              .formatted(id, MoveOrders.addresses(target)));
+          "moving "
+              + id
+              + " to "
+              + MoveOrders.addresses(target)
+              + "; after an interruption, run `cluster move "
+              + id
+              + " --keep-data`");
       if (isVoter && cluster.nodes().size() == 2) {
         renumber(moved, orders);
       } else {
