@@ -138,7 +138,7 @@ public record Member(String id, Address raft, Address service) {
    */
   public static List<Member> parseAll(String text) {
     List<Member> members = new ArrayList<>();
-    for (String part : text.split(",")) {
+    for (String part : text.split(",", 0)) {
       int equals = part.indexOf('=');
       int slash = part.indexOf('/');
       if (equals < 1 || slash < equals) {
