@@ -86,7 +86,17 @@ public enum Feature {
   RANKING_CORRECTIONS(9),
 
   /** An entry may give a member new addresses, and every node follows that. */
-  MEMBER_MOVES(10);
+  MEMBER_MOVES(10),
+  /** Students' names and groups, login cards and login links. */
+  ROSTER(10),
+  /** The rules have a limit for one stock, and a contest's name. */
+  POSITION_LIMIT(10),
+  /** An administrator can take back a deposit. */
+  DEPOSIT_REVERSALS(10),
+  /** An account counts its trades, and knows its last reset. */
+  ACCOUNT_ACTIVITY(10),
+  /** A price move halts no stock that nobody holds or has ordered. */
+  UNHELD_STOCKS(10);
 
   private final int firstFormat;
 
