@@ -53,6 +53,8 @@ abstract class AccessCall {
     }
     try (AccessClient client = AccessClient.connectFailFast(options)) {
       return work.on(client, console);
+    } catch (CallFailedException failure) {
+      return tell(console, failure.code(), failure.getMessage(), "");
     } catch (RejectedException refused) {
       console.complain(verb() + ": " + refused.getMessage());
       return ExitCodes.REJECTED;

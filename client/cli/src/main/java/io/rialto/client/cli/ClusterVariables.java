@@ -38,6 +38,7 @@ public final class ClusterVariables {
           "archive list",
           "archive status",
           "archive verify",
+          "class list",
           "cluster status",
           "cluster symbols",
           "companies",

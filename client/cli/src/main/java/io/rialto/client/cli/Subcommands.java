@@ -54,6 +54,7 @@ public final class Subcommands {
               reserved("inspect")),
           section(
               "Run a contest",
+              trading("class"),
               trading("rules", "set-rules", "get-rules"),
               trading("ranking", "get-ranking"),
               trading("halt", "halt-symbol"),

@@ -36,6 +36,7 @@ public final class TradingCommands {
             new PriceVerb(),
             new PricesVerb(),
             new CompaniesVerb(),
+            new ClassVerb(),
             new RulesVerb(),
             new PortfolioVerb(),
             new RankingVerb(),

@@ -3,6 +3,7 @@ package io.rialto.client.console;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.access.ClassCalls;
 import io.rialto.client.console.access.InvitationCalls;
 import io.rialto.client.console.access.KnownBrowsers;
 import io.rialto.client.console.access.UserCalls;
@@ -234,6 +235,7 @@ public final class ConsoleServer implements AutoCloseable {
     Map<String, Call> calls = new HashMap<>(access.all());
     calls.putAll(new InvitationCalls(visitors, options.proxy().publicUrl()).all());
     calls.putAll(new UserCalls(visitors).all());
+    calls.putAll(new ClassCalls(visitors).all());
     calls.putAll(new TradeCalls(visitors).all());
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());
     calls.putAll(playground.all());

@@ -94,6 +94,13 @@ public enum Route {
       8,
       4,
       4),
+  CLASS(
+      "/call/class /call/class-csv /call/edit-student",
+      Caller.ADMINISTRATOR,
+      CALL_BYTES_MAX,
+      8,
+      4,
+      4),
   INVITATIONS(
       "/call/invitations /call/create-invitation /call/revoke-invitation",
       Caller.ADMINISTRATOR,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.cli.CallFailedException;
 import io.rialto.client.console.ops.ReplyMemory;
 import io.rialto.client.sdk.RejectedException;
 import java.io.IOException;
@@ -165,7 +166,8 @@ public final class PageCalls {
       PlainText.refuse(refused.getCode(), refused.getReason(), response, callback);
     } else if (cause instanceof JacksonException || cause instanceof IllegalArgumentException) {
       PlainText.refuse(HttpStatus.BAD_REQUEST_400, cause.getMessage(), response, callback);
-    } else if (cause instanceof RejectedException) {
+    } else if (cause instanceof RejectedException
+        || (cause instanceof CallFailedException failed && failed.isRejection())) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, cause.getMessage(), response, callback);
     } else if (cause instanceof RejectedExecutionException) {
       PlainText.refuse(

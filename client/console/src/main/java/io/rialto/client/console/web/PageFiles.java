@@ -30,6 +30,8 @@ public final class PageFiles {
           "amounts.js",
           "break.js",
           "chart.js",
+          "class.js",
+          "students.js",
           "cluster.js",
           "commands.js",
           "console.js",
@@ -92,6 +94,7 @@ public final class PageFiles {
   public PageFiles() throws IOException {
     put("/", "text/html; charset=utf-8", "page/index.html");
     put("/admin.css", STYLE, "page/admin.css");
+    put("/class.css", STYLE, "page/class.css");
     put("/console.css", STYLE, "page/console.css");
     put("/contest.css", STYLE, "page/contest.css");
     put("/market.css", STYLE, "page/market.css");

@@ -2,6 +2,7 @@
 import { html } from "./lit-html.js";
 import { mayBreak, operations } from "./break.js";
 import { awaitsRules, hasTypedCalls } from "./calls.js";
+import { classTab } from "./class.js";
 import { cluster } from "./cluster.js";
 import { hasCompanies } from "./companies.js";
 import { hasClosed, isContest } from "./contest.js";
@@ -11,6 +12,7 @@ import { ranking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
 import { seesRanking } from "./standings.js";
 import { isAdministrator, isOperator, state } from "./state.js";
+import { hasClassList } from "./students.js";
 import { trade } from "./trade.js";
 import { users } from "./users.js";
 
@@ -33,6 +35,7 @@ export const tabs = () =>
     { ...accountTab(), isOffered: true },
     { view: "market", name: "Market", show: market, isOffered: !hasClosed() && hasCompanies() },
     { view: "ranking", name: "Ranking", show: ranking, isOffered: seesRanking() },
+    { view: "class", name: "Class", show: classTab, isOffered: hasClassList() },
     { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
     { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
     { view: "cluster", name: "Cluster", show: cluster, isOffered: !awaitsPhase() && !(isTrader() && isContest()) },
