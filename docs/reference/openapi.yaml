@@ -1005,6 +1005,7 @@ components:
         status: {type: string, enum: [completed, rejected]}
         createdAt: {$ref: "#/components/schemas/Count"}
         reason: {$ref: "#/components/schemas/TextOrNull"}
+        takenBack: {type: boolean, description: "Whether an administrator has taken this deposit back, by the method `TakeBackDeposit`."}
     TransferOrNull:
       type: object
       nullable: true
@@ -1172,8 +1173,10 @@ components:
         opens: {type: integer, format: int64, nullable: true, description: When trading begins; null for no bound.}
         closes: {type: integer, format: int64, nullable: true, description: When trading ends; null for no bound.}
         dailyClosing: {type: string, nullable: true, example: "17:00-05:00", description: "A time of day with its offset, or off; null until it is set."}
+        positionLimitPercent: {type: integer, minimum: 0, maximum: 1000, description: "The most that an account may put into one stock, as a percentage of the starting cash; 0 is off."}
+        contestName: {type: string, nullable: true, maxLength: 80, description: For display; null for none.}
     RulesChange:
-      description: The gateway also takes `opens` and `closes` in RFC 3339 or as "none", and `closes` as "now". They and `dailyClosing` need storage format 8.
+      description: The gateway also takes `opens` and `closes` in RFC 3339 or as "none", and `closes` as "now". They and `dailyClosing` need storage format 8, and `positionLimitPercent` and `contestName` format 10.
       type: object
       additionalProperties: false
       properties: *rulesFields

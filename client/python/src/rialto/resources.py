@@ -57,6 +57,8 @@ class Transfer:
     """Whether the command that returned it had been applied before."""
     warning: str = field(default="", compare=False)
     """Set by `deposit` if authentication is enabled and no user has the account's name."""
+    taken_back: bool = False
+    """Whether an administrator has taken this deposit back."""
 
 
 @dataclass(frozen=True)
@@ -186,6 +188,8 @@ class Rules:
     opens_millis: int = 0
     closes_millis: int = 0
     daily_closing: str = ""
+    position_limit_percent: int = 0
+    contest_name: str = ""
 
 
 @dataclass(frozen=True)

@@ -181,16 +181,24 @@ class Trading:
         opens_millis: int | None = None,
         closes_millis: int | None = None,
         daily_closing: str | None = None,
+        position_limit_percent: int | None = None,
+        contest_name: str | None = None,
     ) -> Rules:
         """Changes the given settings; for administrators. The audit log records it under the name `user`.
 
-        The last three need storage format 8. An open or a close of 0 is none, and a close of -1 is now.
+        The open, the close and the daily closing need storage format 8, and the last two format 10.
+        An open or a close of 0 is none, and a close of -1 is now.
         """
         if (opens_millis, closes_millis, daily_closing) == (0, 0, ""):
             # A program may pass back all that it has read, and storage format 7 refuses even an unset time.
             current = self.rules()
             if not (current.opens_millis or current.closes_millis or current.daily_closing):
                 opens_millis = closes_millis = daily_closing = None
+        if (position_limit_percent, contest_name) == (0, ""):
+            # The same holds for these two before storage format 10.
+            current = self.rules()
+            if not (current.position_limit_percent or current.contest_name):
+                position_limit_percent = contest_name = None
         request = calls.SetRulesRequest(
             client_id_retention_millis=whole_or_none(client_id_retention_millis),
             deposits=deposits,
@@ -205,6 +213,8 @@ class Trading:
             opens_millis=whole_or_none(opens_millis),
             closes_millis=whole_or_none(closes_millis),
             daily_closing=daily_closing,
+            position_limit_percent=whole_or_none(position_limit_percent),
+            contest_name=contest_name,
         )
         return _read(Rules, self._command_once(user, request, calls.Rules))
 

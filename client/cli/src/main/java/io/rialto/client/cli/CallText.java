@@ -138,7 +138,7 @@ final class CallText {
         time(transfer.getCreatedMillis()),
         transfer.getType(),
         money(transfer.getAmountCents()),
-        transfer.getStatus(),
+        transfer.getTakenBack() ? "taken back" : transfer.getStatus(),
         transfer.getReason(),
         transfer.getClientId(),
         transfer.getMemo());

@@ -17,6 +17,7 @@ final class GroupText {
 
   static List<String> rules(Rules rules) {
     int move = rules.getHaltOnMovePercent();
+    int limit = rules.getPositionLimitPercent();
     return List.of(
         "deposits: " + rules.getDeposits(),
         "starting cash: " + Money.format(rules.getStartingCashCents()),
@@ -30,7 +31,9 @@ final class GroupText {
         "client id retention: " + duration(rules.getClientIdRetentionMillis()),
         "opens: " + bound(rules.getOpensMillis()),
         "closes: " + bound(rules.getClosesMillis()),
-        "daily closing: " + (rules.getDailyClosing().isEmpty() ? "off" : rules.getDailyClosing()));
+        "daily closing: " + (rules.getDailyClosing().isEmpty() ? "off" : rules.getDailyClosing()),
+        "position limit: " + (limit == 0 ? "off" : limit + "% of the starting cash"),
+        "contest name: " + (rules.getContestName().isEmpty() ? "none" : rules.getContestName()));
   }
 
   private static String bound(long millis) {

@@ -77,7 +77,9 @@ public final class ResourceJson {
                 .put("priceIntervalMillis", rules.getPriceIntervalMillis())
                 .put("opens", time(rules.getOpensMillis()))
                 .put("closes", time(rules.getClosesMillis()))
-                .put("dailyClosing", text(rules.getDailyClosing())));
+                .put("dailyClosing", text(rules.getDailyClosing()))
+                .put("positionLimitPercent", rules.getPositionLimitPercent())
+                .put("contestName", text(rules.getContestName())));
   }
 
   public static ObjectNode of(Order order) {
@@ -114,7 +116,8 @@ public final class ResourceJson {
         .put("memo", text(transfer.getMemo()))
         .put("status", transfer.getStatus())
         .put("createdAt", transfer.getCreatedMillis())
-        .put("reason", text(transfer.getReason()));
+        .put("reason", text(transfer.getReason()))
+        .put("takenBack", transfer.getTakenBack());
   }
 
   public static ObjectNode of(Event event) {

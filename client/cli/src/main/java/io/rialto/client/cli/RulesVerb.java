@@ -135,6 +135,20 @@ final class RulesVerb {
                 + " as 16:30 or 4:30PM gets this host's current offset from UTC.")
     private String dailyClosing;
 
+    @Option(
+        names = "--position-limit",
+        paramLabel = "PERCENT",
+        description =
+            "The most that an account may put into one stock, as a percentage of the starting"
+                + " cash, 1 to 1000; 0 for no limit. Needs storage format 10.")
+    private Integer positionLimitPercent;
+
+    @Option(
+        names = "--contest-name",
+        paramLabel = "TEXT",
+        description = "At most 80 characters; '' for none. Needs storage format 10.")
+    private String contestName;
+
     private SetRulesRequest request() {
       SetRulesRequest.Builder request = SetRulesRequest.newBuilder();
       Optional.ofNullable(deposits).ifPresent(request::setDeposits);
@@ -153,6 +167,8 @@ final class RulesVerb {
           .map(time -> time.equals("none") ? "off" : filter("--daily-closing", time))
           .map(time -> HumanInput.timeOfDay(time) + (isDailyClosingLocal() ? localOffset() : ""))
           .ifPresent(request::setDailyClosing);
+      Optional.ofNullable(positionLimitPercent).ifPresent(request::setPositionLimitPercent);
+      Optional.ofNullable(contestName).map(String::strip).ifPresent(request::setContestName);
       return request.build();
     }
 

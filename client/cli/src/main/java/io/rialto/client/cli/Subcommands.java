@@ -97,6 +97,7 @@ public final class Subcommands {
           "correct-ranking",
           "list-values",
           "list-holdings",
+          "get-buying-power",
           "search-companies",
           "list-companies",
           "get-price-series");

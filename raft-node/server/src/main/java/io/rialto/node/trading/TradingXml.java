@@ -102,7 +102,7 @@ public record TradingXml(AuditXml xml) {
         "",
         "transfer="
             + transfer.getId()
-            + term("status", transfer.getStatus())
+            + term("status", transfer.getTakenBack() ? "taken-back" : transfer.getStatus())
             + term("type", transfer.getType())
             + moneyTerm("amount", transfer.getAmountCents())
             + term("reason", transfer.getReason())

@@ -48,7 +48,12 @@ import java.util.function.BiFunction;
  * Rules, portfolios, rankings, closings, halts and actions. Nodes check the values. Thread-safe.
  */
 record GroupOperations(GatewayClient cluster, PageBudget budget) {
-  private static final List<String> CONTEST_TIMES = List.of("opens", "closes", "dailyClosing");
+  private static final String POSITION_LIMIT = "positionLimitPercent";
+
+  /** An older storage format refuses these even if they are unset. */
+  private static final List<String> LATE_RULES =
+      List.of("opens", "closes", "dailyClosing", POSITION_LIMIT, "contestName");
+
   private static final TypedCalls.Fields RULES = body -> ResourceJson.of(Rules.parseFrom(body));
   private static final TypedCalls.Fields HALT = body -> GroupJson.of(HaltReply.parseFrom(body));
   private static final TypedCalls.Fields ACTION = body -> GroupJson.of(ActionReply.parseFrom(body));
@@ -66,7 +71,7 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
     JsonBody body = JsonBody.parse(request.body().toByteArray());
     SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
     body.json().fieldNames().forEachRemaining(name -> setRule(change, body, name));
-    if (CONTEST_TIMES.stream().noneMatch(name -> body.json().path(name).isNull())) {
+    if (LATE_RULES.stream().noneMatch(name -> isUnset(body.json(), name))) {
       return commandOnce(request, change.build(), RULES);
     }
     return new TypedCalls(cluster, request)
@@ -79,13 +84,16 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
                     : CompletableFuture.completedFuture(current));
   }
 
-  /**
-   * A program may send back all that it has read, and storage format 7 refuses even an unset time.
-   */
+  private static boolean isUnset(JsonNode rules, String name) {
+    JsonNode value = rules.path(name);
+    return value.isNull() || (name.equals(POSITION_LIMIT) && value.asText().equals("0"));
+  }
+
+  /** A program may send back all that it has read, also the rules that its cluster lacks. */
   private static SetRulesRequest withoutIdleNulls(JsonBody body, JsonNode current) {
     SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
     body.json().properties().stream()
-        .filter(field -> !field.getValue().isNull() || current.hasNonNull(field.getKey()))
+        .filter(field -> !isUnset(body.json(), field.getKey()) || !isUnset(current, field.getKey()))
         .forEach(field -> setRule(change, body, field.getKey()));
     return change.build();
   }
@@ -116,6 +124,9 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
       case "dailyClosing" ->
           change.setDailyClosing(
               body.json().hasNonNull(name) ? HumanInput.timeOfDay(body.text(name)) : "off");
+      case POSITION_LIMIT -> change.setPositionLimitPercent(body.int32(name));
+      case "contestName" ->
+          change.setContestName(body.json().hasNonNull(name) ? body.text(name).strip() : "");
       default ->
           throw new IllegalArgumentException(
               "the field " + name + " is unknown; GET /rules shows all of them");

@@ -267,6 +267,14 @@ final class Account {
     balancesChanged();
   }
 
+  /** Undoes a deposit from after the last reset. */
+  void takeBack(long cents) {
+    cashCents -= cents;
+    funding = funding == null ? null : funding.without(cents);
+    flow.in(-cents);
+    balancesChanged();
+  }
+
   Optional<Funding> funding() {
     return Optional.ofNullable(funding);
   }

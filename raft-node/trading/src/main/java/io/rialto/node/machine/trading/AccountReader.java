@@ -41,7 +41,8 @@ public final class AccountReader {
     return ReceiptCounts.of(reader, user).openOrders();
   }
 
-  private static Account settled(StateReader reader, String user, long logTimeMillis) {
+  /** As the next command will find it; null if there is none. Changes are written nowhere. */
+  static Account settled(StateReader reader, String user, long logTimeMillis) {
     Account account = Account.load(new UserRows(user, reader, RowSink.NOWHERE));
     if (account != null) {
       Settlement.anticipate(account, reader, logTimeMillis);

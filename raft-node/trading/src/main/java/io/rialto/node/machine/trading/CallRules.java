@@ -19,6 +19,8 @@ public final class CallRules {
           new ListOrders(),
           new MakeTransfer(),
           new ListTransfers(),
+          new TakeBackDeposit(),
+          new GetBuyingPower(),
           new ListEvents(),
           new GetQuote(),
           new SetRules(),

@@ -34,7 +34,9 @@ final class FeedEvent {
       event.setType(typeOf(order)).setOrder(order).setSymbol(order.getSymbol());
       movesReserve = Orders.isBuy(order);
     } else if (cause instanceof AuditEvent.TransferMade made) {
-      event.setType("transfer").setTransfer(made.transfer());
+      event
+          .setType(made.transfer().getTakenBack() ? "deposit_taken_back" : "transfer")
+          .setTransfer(made.transfer());
     } else if (cause instanceof AuditEvent.Adjustment adjustment) {
       event
           .setType(adjustment.action().getType())

@@ -22,6 +22,14 @@ final class FieldChecks {
             + " printable ASCII characters");
   }
 
+  /** Of a person's own words. */
+  static Optional<String> text(String field, String text, int lengthMax) {
+    return unless(
+        text.codePointCount(0, text.length()) <= lengthMax
+            && text.chars().noneMatch(Character::isISOControl),
+        field + " must be at most " + lengthMax + " characters, without control characters");
+  }
+
   static Optional<String> oneOf(String field, String value, List<String> allowed) {
     return allowed.contains(value)
         ? Optional.empty()

@@ -11,6 +11,11 @@ record Funding(long depositedCents, long withdrawnCents) {
     return Math.max(next.depositedCents, next.withdrawnCents) > SUM_CENTS_MAX ? null : next;
   }
 
+  /** As if a deposit that it counts had not been made. */
+  Funding without(long cents) {
+    return new Funding(depositedCents - cents, withdrawnCents);
+  }
+
   long netCents() {
     return depositedCents - withdrawnCents;
   }

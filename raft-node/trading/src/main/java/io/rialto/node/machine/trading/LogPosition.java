@@ -37,6 +37,10 @@ record LogPosition(long index, int place) {
         Integer.parseInt(id, second + 1, id.length(), 10));
   }
 
+  boolean isAfter(LogPosition other) {
+    return index == other.index ? place > other.place : index > other.index;
+  }
+
   /** Ends a key so that the newest sorts first. */
   byte[] endKey(RowEncoder key) {
     return key.fixed8(Long.MAX_VALUE - index).fixed4(Integer.MAX_VALUE - place).toBytes();

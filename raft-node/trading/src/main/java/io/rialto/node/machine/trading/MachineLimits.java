@@ -104,6 +104,11 @@ public record MachineLimits(
 
   public static final int CLIENT_ID_LENGTH_MAX = 128;
   public static final int MEMO_LENGTH_MAX = 256;
+  public static final int CONTEST_NAME_LENGTH_MAX = 80;
+  public static final int POSITION_LIMIT_PERCENT_MAX = 1_000;
+
+  /** The actions since a deposit among which its take-back looks for a reset of the account. */
+  public static final int ACTIONS_SEARCHED_MAX = 20_000;
 
   public static final long RETENTION_MILLIS_DEFAULT = 30 * 86_400_000L;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Deposits or withdraws cash, once for each client id. */
 final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
-  private static final String DEPOSIT = "deposit";
+  static final String DEPOSIT = "deposit";
   private static final List<String> TYPES = List.of(DEPOSIT, "withdrawal");
 
   @Override
@@ -20,18 +20,10 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
 
   @Override
   public Optional<String> fault(MakeTransferRequest request) {
-    String memo = request.getMemo();
     return FieldChecks.clientId(request.getClientId())
         .or(() -> FieldChecks.oneOf("type", request.getType(), TYPES))
         .or(() -> FieldChecks.money("amount", request.getAmountCents()))
-        .or(
-            () ->
-                FieldChecks.unless(
-                    memo.codePointCount(0, memo.length()) <= MachineLimits.MEMO_LENGTH_MAX
-                        && memo.chars().noneMatch(Character::isISOControl),
-                    "memo must be at most "
-                        + MachineLimits.MEMO_LENGTH_MAX
-                        + " characters, without control characters"));
+        .or(() -> FieldChecks.text("memo", request.getMemo(), MachineLimits.MEMO_LENGTH_MAX));
   }
 
   @Override

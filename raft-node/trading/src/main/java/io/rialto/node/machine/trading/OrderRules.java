@@ -78,6 +78,7 @@ final class OrderRules {
     Account account = call.account();
     Optional<Answer> rejection =
         Orders.shortage(account, order)
+            .or(() -> call.parts().settings().positionLimit().on(account, order, basisCents))
             .or(
                 () ->
                     fillsNow

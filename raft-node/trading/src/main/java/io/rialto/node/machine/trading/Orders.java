@@ -108,6 +108,22 @@ final class Orders {
     return isBuy(order) ? order.toBuilder().setReservedCents(worth + margin).build() : order;
   }
 
+  /** The most shares for which a buy with these terms reserves no more than so many cents. */
+  static long sharesWithin(Order buy, long priceCents, long cents) {
+    long fitting = 0;
+    long tooMany = Math.min(MachineLimits.SHARES_MAX, cents / priceCents) + 1;
+    while (tooMany - fitting > 1) {
+      long shares = (fitting + tooMany) / 2;
+      Order tried = withReserve(buy.toBuilder().setShares(shares).build(), priceCents);
+      if (tried.getReservedCents() <= cents) {
+        fitting = shares;
+      } else {
+        tooMany = shares;
+      }
+    }
+    return fitting;
+  }
+
   static Optional<Answer> shortage(Account account, Order order) {
     if (isBuy(order)) {
       return order.getReservedCents() > account.availableCents()

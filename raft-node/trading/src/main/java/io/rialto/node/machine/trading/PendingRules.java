@@ -11,8 +11,10 @@ final class PendingRules {
   private final Accounts accounts;
   private final QuoteBoard quotes;
   private final ExpiryQueue expiries;
+  private final Settings settings;
 
-  PendingRules(Accounts accounts, QuoteBoard quotes, ExpiryQueue expiries) {
+  PendingRules(Accounts accounts, QuoteBoard quotes, ExpiryQueue expiries, Settings settings) {
+    this.settings = settings;
     this.accounts = accounts;
     this.quotes = quotes;
     this.expiries = expiries;
@@ -30,7 +32,11 @@ final class PendingRules {
     if (account.availableCents() < size.amountCents()) {
       return Rejections.insufficientFunds(size.amountCents(), account.availableCents());
     }
-    return begin(account, execution, Side.BUY, size.shares(), quote.priceCents());
+    return settings
+        .positionLimit()
+        .room(account, execution.symbol())
+        .on(size.shares() * quote.priceCents(), quote.priceCents())
+        .orElseGet(() -> begin(account, execution, Side.BUY, size.shares(), quote.priceCents()));
   }
 
   private Answer buyWithoutQuote(Account account, Execution execution, HeldQuote newest) {

@@ -94,6 +94,14 @@ record ReceiptFolder(StateReader state, String user, int kind) {
         .map(row -> at(LogPosition.decode(new RowDecoder(row))));
   }
 
+  /** The transfer with this id, as it is stored. */
+  Optional<Transfer> transfer(String id) {
+    return LogPosition.ofId(id)
+        .map(position -> state.get(Table.RECEIPTS, key(position)))
+        .map(row -> transferIn(decode(row)))
+        .filter(transfer -> transfer.getId().equals(id));
+  }
+
   /** There must be one. */
   Answer at(LogPosition position) {
     byte[] row = state.get(Table.RECEIPTS, key(position));

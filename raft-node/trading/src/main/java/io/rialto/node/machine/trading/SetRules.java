@@ -22,6 +22,9 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
 
   @Override
   public Feature feature(SetRulesRequest request) {
+    if (request.hasPositionLimitPercent() || request.hasContestName()) {
+      return Feature.POSITION_LIMIT;
+    }
     return request.hasOpensMillis() || request.hasClosesMillis() || request.hasDailyClosing()
         ? Feature.CLOSINGS
         : feature();
@@ -73,7 +76,20 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
                     NOW,
                     Settings.END_OF_9999_MILLIS,
                     "the close must be in the years 1970 to 9999"))
-        .or(() -> ContestHours.dailyFault(rules.getDailyClosing()));
+        .or(() -> ContestHours.dailyFault(rules.getDailyClosing()))
+        .or(
+            () ->
+                FieldChecks.within(
+                    "the position limit, in percent,",
+                    rules.getPositionLimitPercent(),
+                    0,
+                    MachineLimits.POSITION_LIMIT_PERCENT_MAX))
+        .or(
+            () ->
+                FieldChecks.text(
+                    "the contest's name",
+                    rules.getContestName(),
+                    MachineLimits.CONTEST_NAME_LENGTH_MAX));
   }
 
   private static Optional<String> timingFault(Rules rules) {
@@ -136,6 +152,11 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
       return CallReply.rejected(
           HeldQuote.NO_SOURCE_TIME,
           "next-price fills need a price source that gives the time of day of its prices");
+    }
+    if (new PositionLimit(call.parts().state(), next).isOn() && next.getStartingCashCents() == 0) {
+      return CallReply.rejected(
+          "LIMIT_WITHOUT_CASH",
+          "the position limit is a percentage of the starting cash, so it needs starting cash above 0");
     }
     settings.set(next);
     return CallReply.done(next);

@@ -67,6 +67,10 @@ final class Settings {
     return new ContestHours(rules);
   }
 
+  PositionLimit positionLimit() {
+    return new PositionLimit(rows, rules);
+  }
+
   void set(Rules next) {
     rules = next;
     rows.put(Table.META, Keys.RULES, next.toByteArray());

@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Moment;
+import java.util.Optional;
 
 /**
  * SET_BUY and SET_SELL: amounts, triggers, and their firing (trading rules, "Commands",
@@ -26,6 +27,11 @@ final class StandingRules {
     long available = account.availableCents() + (earlier == null ? 0 : earlier.amountCents());
     if (available < execution.amountCents()) {
       return Rejections.insufficientFunds(execution.amountCents(), available);
+    }
+    Optional<Answer> excess =
+        roomBeside(account, execution.symbol()).on(execution.amountCents(), 0);
+    if (excess.isPresent()) {
+      return excess.get();
     }
     if (earlier != null) {
       drop(account, earlier, execution);
@@ -90,6 +96,13 @@ final class StandingRules {
     if (rejection != null) {
       return rejection;
     }
+    Optional<Answer> excess =
+        side == Side.BUY
+            ? roomBeside(account, symbol).on(size.amountCents(), limitCents)
+            : Optional.empty();
+    if (excess.isPresent()) {
+      return excess.get();
+    }
     if (earlier != null) {
       drop(account, earlier, execution);
     } else if (isFull(account)) {
@@ -104,6 +117,15 @@ final class StandingRules {
     long shares = side == Side.BUY ? execution.terms().shares() : size.shares();
     arm(account, amount, limitCents, shares, execution);
     return Figures.limit(symbol, limitCents, shares, size.amountCents());
+  }
+
+  /** What the position limit leaves for a buy amount, which replaces an earlier one. */
+  private PositionRoom roomBeside(Account account, String symbol) {
+    StandingOrder earlier = account.standing(Side.BUY, symbol);
+    return settings
+        .positionLimit()
+        .room(account, symbol)
+        .without(earlier == null ? 0 : earlier.amountCents());
   }
 
   /** What an earlier order here has reserved counts as available. Null if there is enough. */

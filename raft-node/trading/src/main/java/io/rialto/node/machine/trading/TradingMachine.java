@@ -49,7 +49,7 @@ public final class TradingMachine implements Machine {
     quotes = new QuoteBoard(rows, halts);
     symbols = new SymbolSetting(rows);
     expiries = new ExpiryQueue(rows);
-    PendingRules pending = new PendingRules(accounts, quotes, expiries);
+    PendingRules pending = new PendingRules(accounts, quotes, expiries, settings);
     StandingRules standing = new StandingRules(quotes, triggers, symbols, settings);
 
     Receipts receipts = new Receipts(rows, settings);

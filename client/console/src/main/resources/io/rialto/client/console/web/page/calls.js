@@ -6,7 +6,8 @@ import { change, state } from "./state.js";
 /**
  * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
  *   ranking: string, marketOrderWaitMillis: string, sourceDelayMillis: string, priceIntervalMillis: string,
- *   clientIdRetentionMillis: string, opensMillis: string, closesMillis: string, dailyClosing: string }} Rules
+ *   clientIdRetentionMillis: string, opensMillis: string, closesMillis: string, dailyClosing: string,
+ *   positionLimitPercent: number, contestName: string }} Rules
  * @typedef {{ symbol: string, reason: string, sinceMillis: string, fromPriceCents: string, toPriceCents: string,
  *   actionId: string }} Halt
  */

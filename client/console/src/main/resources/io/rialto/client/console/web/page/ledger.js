@@ -34,6 +34,7 @@ const KINDS = {
   rejected: "Rejected",
   deposit: "Deposit",
   withdrawal: "Withdrawal",
+  "taken-back": "Deposit taken back",
   split: "Split",
   settlement: "Settled",
   reset: "Reset",
