@@ -2,12 +2,16 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.ListUsersRequest;
+import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ListActionsRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -151,7 +155,32 @@ abstract class ActionVerb extends CallVerb.WithClientId {
 
     @Override
     int run(RialtoClient client) {
-      return complete(() -> client.trading().resetAccount(user, clientId().orElseThrow()));
+      return withCaller(
+          client,
+          caller -> {
+            String account = caller.getIsClosed() ? accountMeant(client) : user;
+            return complete(() -> client.trading().resetAccount(account, clientId().orElseThrow()));
+          });
+    }
+
+    /** A login ignores case, so this does too, unless an account has exactly the given name. */
+    private String accountMeant(RialtoClient client) {
+      if (client.trading().portfolio(user).join().reply().getCode() != ResultCode.UNKNOWN_USER) {
+        return user;
+      }
+      try {
+        return client
+            .access()
+            .list(AccessGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance())
+            .stream()
+            .map(UserEntry::getUser)
+            .filter(user::equalsIgnoreCase)
+            .findFirst()
+            .orElse(user);
+      } catch (IOException unlisted) {
+        warn("the name is taken as it is, since users cannot be listed: " + unlisted.getMessage());
+        return user;
+      }
     }
   }
 

@@ -25,8 +25,10 @@ import io.rialto.client.console.trade.AccountPoll;
 import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.RankingCsvCall;
 import io.rialto.client.console.trade.TradeCalls;
+import io.rialto.client.console.view.ClusterView;
 import io.rialto.client.console.view.History;
 import io.rialto.client.console.view.NodePoller;
+import io.rialto.client.console.view.NodeView;
 import io.rialto.client.console.web.ApiErrorHandler;
 import io.rialto.client.console.web.GracefulStop;
 import io.rialto.client.console.web.LogInCookie;
@@ -142,7 +144,7 @@ public final class ConsoleServer implements AutoCloseable {
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
-    poller = new NodePoller(nodes, cluster.endpoints(), broadcast::beat);
+    poller = new NodePoller(nodes, cluster.endpoints(), this::beat);
     cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.isReachedByTls());
     certificate =
         Optional.ofNullable(
@@ -186,6 +188,13 @@ public final class ConsoleServer implements AutoCloseable {
     gracefulStop = new GracefulStop(context);
     server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();
+  }
+
+  private void beat(ClusterView cluster) {
+    broadcast.beat(cluster);
+    if (cluster.nodes().stream().anyMatch(NodeView::answers)) {
+      cookie.nameIsKnown();
+    }
   }
 
   /** The consoles of several clusters on one host share the secret. */

@@ -1,6 +1,8 @@
 package io.rialto.client.console.web;
 
 import io.rialto.proto.shape.SecretText;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.server.Request;
@@ -12,8 +14,12 @@ import org.eclipse.jetty.server.Response;
  */
 public final class LogInCookie {
 
+  /** After a login, the node that granted it tells its status within a beat or two. */
+  private static final long NAME_WAIT_SECONDS_MAX = 5;
+
   private final Supplier<String> clusterId;
   private final boolean isSecure;
+  private final CompletableFuture<Void> named = new CompletableFuture<>();
 
   /**
    * @param clusterId as the nodes call it; empty while none has answered
@@ -22,6 +28,16 @@ public final class LogInCookie {
   public LogInCookie(Supplier<String> clusterId, boolean isSecure) {
     this.clusterId = clusterId;
     this.isSecure = isSecure;
+  }
+
+  /** Says that a node has told its status, and with it the cluster's id. */
+  public void nameIsKnown() {
+    named.complete(null);
+  }
+
+  /** A token that is put before this completes would not be found once the id is known. */
+  CompletableFuture<Void> whenNamed() {
+    return named.copy().completeOnTimeout(null, NAME_WAIT_SECONDS_MAX, TimeUnit.SECONDS);
   }
 
   private String name() {

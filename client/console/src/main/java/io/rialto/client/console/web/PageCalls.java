@@ -128,6 +128,7 @@ public final class PageCalls {
     String address = RemoteAddress.of(request);
     RequestBody.read(request)
         .thenCompose(bytes -> answer(call, bytes, token, address))
+        .thenCompose(this::onceCookieIsNamed)
         .thenAccept(answer -> write(answer, response, callback))
         .exceptionally(
             failure -> {
@@ -144,6 +145,12 @@ public final class PageCalls {
     } catch (IOException | RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);
     }
+  }
+
+  private CompletableFuture<Answer> onceCookieIsNamed(Answer answer) {
+    return answer.token() == null || answer.token().isEmpty()
+        ? CompletableFuture.completedFuture(answer)
+        : cookie.whenNamed().thenApply(named -> answer);
   }
 
   private void write(Answer answer, Response response, Callback callback) {

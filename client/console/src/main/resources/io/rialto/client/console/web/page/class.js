@@ -4,6 +4,7 @@ import { live } from "./directives/live.js";
 import { adminPage, panel, tell } from "./admin.js";
 import { cents, money } from "./amounts.js";
 import { rules } from "./calls.js";
+import { actionsPanel, takeBackButton } from "./class-actions.js";
 import { hasClosed } from "./contest.js";
 import { download } from "./csv.js";
 import { whole } from "./figures.js";
@@ -76,7 +77,7 @@ const figure = (amount) => (amount === null ? undefined : String(amount.startsWi
 function row(student, list, groups) {
   const { user, name, number, group, ranked, rank, value, profit, grossDeposits, trades, stocks, lastTradeAt } = student;
   const missing = ranked ? UNKNOWN : "–";
-  const hasDeposits = grossDeposits !== null && cents(grossDeposits) > Number(rules()?.startingCashCents ?? Infinity);
+  const hasDeposits = grossDeposits !== null && cents(grossDeposits) !== Number(rules()?.startingCashCents ?? 0);
   return [
     html`<a href="#trade/${encodeURIComponent(user)}"><bdi>${nameOf(student)}</bdi></a>${marks(student, list.final)}
       <small>${[name && user, number].filter(Boolean).join(" · ")}</small>`,
@@ -87,7 +88,7 @@ function row(student, list, groups) {
     trades === null ? UNKNOWN : whole(trades),
     whole(stocks),
     lastTradeAt === null ? (trades === null ? UNKNOWN : "–") : moment(lastTradeAt),
-    html`${action("Edit", () => editStudent(student, groups), { label: `Edit ${user}` })}`,
+    html`${action("Edit", () => editStudent(student, groups), { label: `Edit ${user}` })} ${student.hasAccount && !hasClosed() ? takeBackButton(student) : ""}`,
   ];
 }
 
@@ -142,5 +143,6 @@ export function classTab() {
   const students = list.students.filter((student) => group === null || student.group === group);
   return adminPage(html`
     ${studentsPanel(list, students, group, fault)}
+    ${students.length > 0 ? actionsPanel(group, list.final) : ""}
   `);
 }

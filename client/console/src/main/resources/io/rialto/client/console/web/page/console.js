@@ -4,6 +4,7 @@ import { isCounting, onRefusal, open } from "./account.js";
 import { header } from "./header.js";
 import { follow, learn } from "./link.js";
 import { learnWho, personInAddress, seesAllAccounts } from "./log-in.js";
+import { addressNotice } from "./misdirected.js";
 import { change, state, whenChanged } from "./state.js";
 import { currentView } from "./tabs.js";
 
@@ -59,7 +60,7 @@ function choose() {
 function show() {
   const current = currentView();
   render(header(current.view), top);
-  render(current.show(), main);
+  render([addressNotice(), current.show()], main);
   const [now] = state.frames.slice(-1);
   document.title = `${now === undefined || now.verdict.level === "good" ? "" : "▲ "}Rialto`;
 }

@@ -94,6 +94,7 @@ export function orderReview(review) {
     lines,
     html`<p class="note">${explanation(review)} ${reserve > total ? `It reserves ${dollars(reserve)}, and is rejected if it would cost more.` : ""}</p>
       ${cautions.map((text) => html`<p class="caution">${text}</p>`)}`,
-    { isOff: false, act: () => place(review), drop, dropText: "Back" },
+    // An order in doubt must stay confirmable: only its repeat tells what became of it.
+    { isOff: !review.isInDoubt && Boolean(hoursFault() || haltNotice(symbol)), act: () => place(review), drop, dropText: "Back" },
   );
 }

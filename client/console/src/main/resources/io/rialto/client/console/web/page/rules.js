@@ -4,6 +4,7 @@ import { ORIGIN, adminPage, field, panel, tell, when } from "./admin.js";
 import { call, halts, polled, query } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { action, once, submit } from "./gesture.js";
+import { accountMeant } from "./logins.js";
 import { isSending, newRequestId } from "./orders.js";
 import { MONEY, actor, settings } from "./settings.js";
 import { submitted } from "./state.js";
@@ -69,7 +70,8 @@ async function settle({ symbol, price }) {
 }
 
 /** @type {Step} */
-async function reset({ user }) {
+async function reset(fields) {
+  const user = await accountMeant(fields.user);
   const { startingCashCents } = await query("GetRules");
   const body = html`<p>Its holdings are removed, its orders are canceled, and its cash is set to ${MONEY.write(startingCashCents)}.</p>${FINAL}`;
   if (!(await confirmed(`Reset the account of ${user}?`, body, "Reset"))) return false;

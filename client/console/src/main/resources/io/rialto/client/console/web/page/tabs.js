@@ -8,6 +8,7 @@ import { hasCompanies } from "./companies.js";
 import { hasClosed, isContest } from "./contest.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
 import { market } from "./market.js";
+import { loggedInAlready } from "./misdirected.js";
 import { ranking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
 import { seesRanking } from "./standings.js";
@@ -50,6 +51,7 @@ export function currentView() {
   const asked = tabs().find((tab) => tab.view === view);
   if (asked) return asked;
   if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
+  if (invitationInAddress() !== "" && who?.isClosed) return { view: "join", show: () => loggedInAlready("join") };
   if (isAnonymous()) return { view: "trade", show: logIn };
   if (view === "market" && !hasClosed()) return { view, show: market };
   if (who?.isClosed && view === "password") return { view, show: changePassword };

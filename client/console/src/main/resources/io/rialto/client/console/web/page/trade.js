@@ -5,20 +5,23 @@ import { mayTrade, userFault } from "./account.js";
 import { activity, latestFills, news } from "./activity.js";
 import { allCommands } from "./all-commands.js";
 import { cents, money, parseAmount } from "./amounts.js";
-import { isBeforeTypedCalls, rules } from "./calls.js";
+import { call, isBeforeTypedCalls, rules } from "./calls.js";
 import { hasCompanies, remembered } from "./companies.js";
 import { hasClosed, hasOpened, isContest } from "./contest.js";
 import { once, submit } from "./gesture.js";
 import { ask } from "./link.js";
 import { logIn, seesAllAccounts } from "./log-in.js";
+import { accountMeant } from "./logins.js";
 import { allOpenOrders, openOrders } from "./open-orders.js";
-import { outcome, send } from "./orders.js";
+import { newRequestId, outcome, send } from "./orders.js";
 import { portfolio } from "./portfolio.js";
 import { positions, totals } from "./positions.js";
 import { priceChart } from "./price-chart.js";
 import { scoreboard } from "./scoreboard.js";
+import { recordSection } from "./screen.js";
 import { shownRanking } from "./standings.js";
 import { change, isAdministrator, say, state, submitted, typing } from "./state.js";
+import { hasClassList } from "./students.js";
 import { ticket } from "./ticket.js";
 import { valueChart } from "./value-chart.js";
 import { watchlist } from "./watchlist.js";
@@ -27,6 +30,7 @@ export function trade() {
   const { who } = state;
   if (who === null) return html`<p class="empty">Asking the nodes who may trade.</p>`;
   if (who.isClosed && who.user === "") return logIn();
+  recordSection();
   return html`<div class="trading trade ${hasClosed() ? "ended" : ""}" data-section=${shownSection()}>${chooser()} ${state.person === "" ? begunOrder() : screen()}</div>`;
 }
 
@@ -69,19 +73,36 @@ async function findAccounts(event) {
 }
 
 /** Also on leaving the field, so that the screen never belongs to another name than it shows. @param {Event} event */
-function chooseAccount(event) {
+async function chooseAccount(event) {
   event.preventDefault();
   const person = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("person")).trim();
-  if (person !== "") location.hash = `trade/${encodeURIComponent(person)}`;
+  if (person === "") return;
+  const address = `#trade/${encodeURIComponent(person)}`;
+  location.hash = address;
+  const meant = await accountMeant(person).catch(() => person);
+  if (meant !== person && location.hash === address) location.replace(`#trade/${encodeURIComponent(meant)}`);
 }
 
 function screen() {
   const { person, refusal, isAccountThere } = state;
   if (refusal !== "") return html`<p class="panel fault">The account of ${person} cannot be shown. ${refusal}</p>`;
   if (!isAccountThere) return html`<p class="empty">Reading the account of ${person}.</p>`;
+  if (isStaffWithoutAccount()) return html`${scoreboard(person, shownRanking().value)} ${staffNote()}`;
   return html`${isContest() ? scoreboard(person, shownRanking().value) : ""} ${isUnused() ? "" : summary()}
   ${hasClosed() ? resultPanels() : tradingPanels()} ${news()} ${sections()}`;
 }
+
+/** Any account is ranked, so a contest's page must not lead those who run it to open one. */
+const isStaffWithoutAccount = () => isContest() && state.account === null && state.person === state.who?.user && state.who.role !== "trader";
+
+const staffNote = () =>
+  html`<section class="panel staff" aria-label="Account">
+    <h2>${state.person}</h2>
+    <p>
+      You have no account, so you are not ranked with the traders.
+      ${seesAllAccounts() ? html`To see a trader’s account, enter its name above${hasClassList() ? html`, or choose it under <a href="#class">Class</a>` : ""}.` : ""}
+    </p>
+  </section>`;
 
 function summary() {
   const advice = mayDeposit()
@@ -164,5 +185,11 @@ async function sendDeposit(event) {
   say("add", fault);
   if (amount === "") return;
   /** @type {HTMLFormElement} */ (event.target).reset();
-  await send({ command: "ADD", user: state.person, amount }, "add");
+  // Only a transfer has an id, by which the Class tab can take it back.
+  if (state.who?.isClosed && state.frames.some(({ storageFormat }) => storageFormat >= 10)) {
+    const request = { clientId: newRequestId(), type: "deposit", amountCents: cents(amount) };
+    await call("MakeTransfer", state.person, request, "add", () => `${money(amount)} added.`);
+  } else {
+    await send({ command: "ADD", user: state.person, amount }, "add");
+  }
 }

@@ -1,0 +1,42 @@
+// What the page says about an address that does not apply to the visitor.
+import { html } from "./lit-html.js";
+import { logOut } from "./log-in.js";
+import { isAdministrator, isOperator, state } from "./state.js";
+
+/** Who may open a tab, by its address. @type {Map<string, [string, () => boolean]>} */
+const RESTRICTED = new Map([
+  ["setup", ["administrators", isAdministrator]],
+  ["class", ["administrators", isAdministrator]],
+  ["rules", ["administrators", isAdministrator]],
+  ["users", ["administrators", isAdministrator]],
+  ["break", ["operators and administrators", isOperator]],
+]);
+
+/**
+ * On a shared computer, the login may be the previous student's. Logging out keeps the address.
+ *
+ * @param {string} purpose what the address is for, such as "join"
+ */
+export const loggedInAlready = (purpose) =>
+  html`<section class="panel log-in" aria-labelledby="log-in">
+    <h2 id="log-in">You are logged in as ${state.who?.user}</h2>
+    <p>This link is for somebody who is not logged in yet. If ${state.who?.user} is not you, log out first.</p>
+    <p class="buttons">
+      <button class="main" @click=${logOut}>Log out and ${purpose}</button>
+      <button @click=${() => location.replace("#")}>Continue as ${state.who?.user}</button>
+    </p>
+  </section>`;
+
+/** @returns {string} why another page is shown than the address names; empty if that needs no words */
+function reason() {
+  const { who, view, frames } = state;
+  if (who === null) return "";
+  if (!who.isClosed) return /^(?:join=|(?:class|users)$)/u.test(view) ? "That address needs authentication, which is disabled in this cluster." : "";
+  const [whom, mayOpen] = RESTRICTED.get(view) ?? ["", () => true];
+  if (who.user === "") return "";
+  if (!mayOpen()) return `That page is for ${whom}, and you are logged in as ${who.user}.`;
+  const format = frames.at(-1)?.storageFormat ?? 0;
+  return view === "class" && format > 0 && format < 10 ? "The Class tab needs storage format 10, which this cluster does not have." : "";
+}
+
+export const addressNotice = () => (reason() === "" ? "" : html`<p id="misdirected" class="caution" role="status">${reason()}</p>`);
