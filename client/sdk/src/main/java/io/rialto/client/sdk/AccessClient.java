@@ -19,10 +19,13 @@ import io.rialto.proto.access.ListKeysReply;
 import io.rialto.proto.access.ListKeysRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.access.LoginLinksGrpc;
 import io.rialto.proto.access.RevokeInvitationRequest;
 import io.rialto.proto.access.RevokeKeyRequest;
 import io.rialto.proto.access.SetPasswordRequest;
+import io.rialto.proto.access.UseLoginLinkRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.roster.RosterGrpc;
 import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
@@ -55,6 +58,10 @@ public final class AccessClient implements AutoCloseable {
           ApiKeysGrpc.getListKeysMethod(),
           InvitationsGrpc.getListInvitationsMethod(),
           InvitationsGrpc.getRevokeInvitationMethod(),
+          LoginLinksGrpc.getCreateLoginLinkMethod(),
+          RosterGrpc.getListStudentsMethod(),
+          RosterGrpc.getMakeCardsMethod(),
+          RosterGrpc.getRevokeCardsMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;
@@ -175,9 +182,9 @@ public final class AccessClient implements AutoCloseable {
   }
 
   /**
-   * Makes a call of {@link AccessGrpc} that has one reply, again for as long as nothing happens and
-   * the options' deadline allows. One that may have changed something is not made again, unless
-   * that would be the same.
+   * Makes a call of {@link AccessGrpc}, {@link LoginLinksGrpc} or {@link RosterGrpc} that has one
+   * reply, again for as long as nothing happens and the options' deadline allows. One that may have
+   * changed something is not made again, unless that would be the same.
    *
    * @return never fails: that no node answered is a reply with the code {@link
    *     ResultCode#UNAVAILABLE} if surely nothing happened, else {@link
@@ -207,6 +214,9 @@ public final class AccessClient implements AutoCloseable {
 
   @SuppressWarnings("unchecked") // The copy is of the request's own class.
   private static <Q> Q withStrippedCode(Q request) {
+    if (request instanceof UseLoginLinkRequest use) {
+      return (Q) use.toBuilder().setSecret(SecretText.stripped(use.getSecret())).build();
+    }
     return request instanceof SetPasswordRequest change
         ? (Q) change.toBuilder().setCode(SecretText.stripped(change.getCode())).build()
         : request;
@@ -235,7 +245,8 @@ public final class AccessClient implements AutoCloseable {
   private static boolean hidesEarlierAttempts(MethodDescriptor<?, ?> method, Message reply) {
     int code = CodeReading.note(reply).code();
     return (method.equals(AccessGrpc.getSetAccessMethod())
-            || method.equals(AccessGrpc.getMakeCodeMethod()))
+            || method.equals(AccessGrpc.getMakeCodeMethod())
+            || method.equals(RosterGrpc.getMakeCardsMethod()))
         && (code == ResultCode.NOT_LOGGED_IN_VALUE || code == ResultCode.PERMISSION_DENIED_VALUE);
   }
 

@@ -7,6 +7,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CertificateRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.access.LoginLinksGrpc;
 import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Identity extends CallCredentials {
   private static final Set<String> LOG_INS =
       Set.of(
           AccessGrpc.getLogInMethod().getFullMethodName(),
+          LoginLinksGrpc.getUseLoginLinkMethod().getFullMethodName(),
           AccessGrpc.getLogInWithCertificateMethod().getFullMethodName());
 
   private final ClientOptions options;

@@ -20,6 +20,7 @@ public final class Passwords {
 
   private static final int SALT_BYTES = 16;
   private static final int CODE_LENGTH = 12;
+  private static final int CARD_CODE_LENGTH = 16;
   private static final String CODE_LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
   private static final String FORM =
       "$argon2id$v=19$m=" + PasswordThread.KILOBYTES + ",t=" + PasswordThread.ROUNDS + ",p=1$";
@@ -100,8 +101,17 @@ public final class Passwords {
 
   /** To be typed by people: 60 bits, in letters and digits that nobody takes for one another. */
   public String newCode() {
+    return newCode(CODE_LENGTH);
+  }
+
+  /** The same with 80 bits, since a card lasts for days. */
+  public String newCardCode() {
+    return newCode(CARD_CODE_LENGTH);
+  }
+
+  private String newCode(int length) {
     StringBuilder code = new StringBuilder();
-    for (int place = 0; place < CODE_LENGTH; place++) {
+    for (int place = 0; place < length; place++) {
       code.append(place > 0 && place % 4 == 0 ? "-" : "");
       code.append(CODE_LETTERS.charAt(random.nextInt(CODE_LETTERS.length())));
     }

@@ -126,8 +126,7 @@ public final class Ingress implements AutoCloseable {
 
     List<BindableService> services = new ArrayList<>(added);
     services.add(trading);
-    services.add(access.service(reads, scans, archive));
-    services.add(access.invitations(reads, readThreads));
+    services.addAll(access.services(reads, readThreads, scans, archive));
     services.add(new ApiKeyService(machine, access.operations(), reads, readThreads));
     services.add(new ArchiveService(archive, reporter, access.operations(), scans, readThreads));
     services.add(new PeerService(machine, sequencer, leaders, options.clock(), access.hashing()));

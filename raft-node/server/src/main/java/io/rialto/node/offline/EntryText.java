@@ -9,7 +9,9 @@ import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.log.LoggedCard;
 import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.log.LoggedStudent;
 import io.rialto.proto.log.SetCode;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
@@ -22,7 +24,7 @@ import java.util.Optional;
 
 /**
  * Log entries for people, a line for each operation: index, time, the leader that wrote it, and
- * what it is. Password hashes and tokens are never shown.
+ * what it is. Password hashes, tokens, real names and student numbers are never shown.
  *
  * @param contract of the state machine; without it, its commands show field numbers
  */
@@ -167,6 +169,24 @@ public record EntryText(Optional<Contract> contract) {
       case SET_PASSWORD -> kind + " " + operation.getSetPassword().getUser();
       case SIGN_UP -> kind + " " + operation.getSignUp().getUser();
       case SET_CODE -> kind + " " + subject(operation.getSetCode());
+      case PUT_STUDENTS ->
+          kind
+              + " "
+              + String.join(
+                  ", ",
+                  operation.getPutStudents().getStudentsList().stream()
+                      .map(LoggedStudent::getUser)
+                      .toList());
+      case MAKE_CARDS ->
+          kind
+              + " "
+              + String.join(
+                  ", ",
+                  operation.getMakeCards().getCardsList().stream()
+                      .map(LoggedCard::getUser)
+                      .toList());
+      case REVOKE_CARDS ->
+          kind + " " + String.join(", ", operation.getRevokeCards().getUsersList());
       case CLOSE -> kind + " " + operation.getClose().getUser();
       case RECOVER_ACCESS -> kind + " " + operation.getRecoverAccess().getUser();
       case LOG_IN ->

@@ -205,6 +205,9 @@ public final class Limits {
   /** Bytes that the sequencer puts into one log entry. */
   public static final int ENTRY_BYTES_MAX = 512 * 1024;
 
+  /** One change of the class list: 100 students with the longest texts, in any script. */
+  public static final int STUDENTS_BYTES_MAX = 160 * 1024;
+
   /** Quotes in one log entry. */
   public static final int ENTRY_QUOTES_MAX = 64;
 

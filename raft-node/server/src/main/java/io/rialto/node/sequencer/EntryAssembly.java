@@ -67,11 +67,12 @@ final class EntryAssembly implements InputContext {
 
   /** Whatever its source, an operation that could make an entry too large is sent back. */
   void add(Waiting operation) {
-    if (operation.bytes() > EntryBuilder.OPERATION_BYTES_MAX) {
+    int bytesMax = EntryBuilder.bytesMax(operation);
+    if (operation.bytes() > bytesMax) {
       Refusal refusal =
           Refusal.invalid(
               "an operation of %d bytes is over the limit of %d"
-                  .formatted(operation.bytes(), EntryBuilder.OPERATION_BYTES_MAX));
+                  .formatted(operation.bytes(), bytesMax));
       surroundings.sendBack(List.of(operation), refusal, refusal);
     } else if (lanes.awaitsInput(operation.laneName())) {
       addBehindInput(operation, logTimeAt(stampMillis()));
@@ -139,7 +140,8 @@ final class EntryAssembly implements InputContext {
       if (lane == null) {
         break;
       }
-      if (!cap.admit(lane.waiting.element(), lane.inFlight, nowNanos)) {
+      Waiting next = lane.waiting.element();
+      if (!entry.hasRoomFor(next) || !cap.admit(next, lane.inFlight, nowNanos)) {
         lanes.wakeFirst(List.of(lane));
         break;
       }

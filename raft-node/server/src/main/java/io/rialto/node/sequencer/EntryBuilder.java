@@ -28,7 +28,7 @@ public final class EntryBuilder {
   private static final int NINTH_FORM_VERSION = 6;
   private static final int TENTH_FORM_VERSION = 7;
 
-  /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
+  /** More than any checked command takes: a call, 64 + 255 + 64 characters, numbers and tags. */
   static final int OPERATION_BYTES_MAX = ShapeLimits.LARGE_CALL_BYTES_MAX + 1_024;
 
   private final LogEntry.Builder entry;
@@ -123,6 +123,15 @@ public final class EntryBuilder {
   boolean hasRoom() {
     return count < Limits.ENTRY_OPERATIONS_MAX
         && bytes + OPERATION_BYTES_MAX <= Limits.ENTRY_BYTES_MAX;
+  }
+
+  static int bytesMax(Waiting operation) {
+    return operation.operation().hasPutStudents() ? Limits.STUDENTS_BYTES_MAX : OPERATION_BYTES_MAX;
+  }
+
+  /** Only a part of a class list can take more than {@link #hasRoom} has allowed for. */
+  boolean hasRoomFor(Waiting operation) {
+    return bytes + operation.bytes() <= Limits.ENTRY_BYTES_MAX;
   }
 
   /** The entry, for the caller to add about so many bytes of the state machine's own. */

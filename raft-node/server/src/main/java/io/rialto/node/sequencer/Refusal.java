@@ -120,6 +120,11 @@ public record Refusal(
     return code == ResultCode.WRONG_PASSWORD || THROTTLED.equals(message);
   }
 
+  public static Refusal wrongLink() {
+    return new Refusal(
+        ResultCode.WRONG_PASSWORD, "this login link is unknown, was used or has expired", 0, null);
+  }
+
   public static Refusal noCertificate() {
     return new Refusal(
         ResultCode.WRONG_PASSWORD, "the connection has shown no user's certificate", 0, null);

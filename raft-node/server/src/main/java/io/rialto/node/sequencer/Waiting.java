@@ -179,6 +179,7 @@ public record Waiting(
     return switch (operation.getOperationCase()) {
       case LOG_IN, LOG_OUT, SET_PASSWORD, PUT_USER, SET_CODE, SET_ACCESS, CLOSE, RECOVER_ACCESS ->
           true;
+      case REVOKE_CARDS, CREATE_LINK -> true;
       // Archiving is what frees the disk.
       case SET_ARCHIVE, ARCHIVE_NOTE -> true;
       default -> false;

@@ -44,7 +44,7 @@ class ArchivedEventsTest {
       new Identity(
           null,
           new AccessReader.LoggedIn(
-              new User("alice", Role.TRADER, false, 1, false, "", "", 0), null),
+              new User("alice", Role.TRADER, false, 1, false, "", "", 0, 0), null),
           null);
 
   private static TestNode node;

@@ -231,6 +231,15 @@ public final class TestNode implements AutoCloseable {
     return inFormatSeven(formatSixLog());
   }
 
+  /** The first entry of a cluster of 0.4.0. */
+  public static List<LogEntry> formatNineLog() {
+    return List.of(formatFiveLog().get(0).toBuilder().setFormatVersion(6).setRowForm(9).build());
+  }
+
+  public static List<LogEntry> formatTenLog() {
+    return List.of(formatFiveLog().get(0).toBuilder().setFormatVersion(7).setRowForm(10).build());
+  }
+
   /** As 0.2.0 would have written it. */
   public static List<LogEntry> inFormatSeven(List<LogEntry> log) {
     return log.stream()

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.chassis;
 
 import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import java.nio.charset.StandardCharsets;
@@ -73,9 +74,14 @@ public final class AccessReader {
 
   /** Visits all users, by name in lower case, until the visitor returns false. */
   public static void users(StateReader reader, Predicate<User> visitor) {
+    usersAfter(reader, "", visitor);
+  }
+
+  /** The same for those whose names follow this one. */
+  public static void usersAfter(StateReader reader, String id, Predicate<User> visitor) {
     reader.scan(
         Table.USERS,
-        User.KEYS_START,
+        new RowEncoder().raw(User.key(id)).byte1(0).toBytes(),
         User.KEYS_END,
         (key, value) -> visitor.test(User.decode(value.clone())));
   }

@@ -77,13 +77,15 @@ final class AccessRules {
     if (!answer.isRejected()) {
       changedIndex = moment.index();
       boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
-      note(
-          moment,
-          order.kind(),
-          isOwn ? order.user() : actor.id(),
-          order.user(),
-          0,
-          rows.has(Feature.ACCESS_EVENT_DETAILS) ? order.detail() : "");
+      for (Operation.AccessOrder.Line line : order.lines()) {
+        note(
+            moment,
+            order.kind(),
+            isOwn ? order.user() : actor.id(),
+            line.user(),
+            0,
+            rows.has(Feature.ACCESS_EVENT_DETAILS) ? line.detail() : "");
+      }
     }
     return answer;
   }
@@ -131,10 +133,11 @@ final class AccessRules {
     return false;
   }
 
-  /** Ends the logins, codes and invitations that the earlier log time would prolong. */
+  /** Ends the logins, codes, links and invitations that the earlier log time would prolong. */
   void rewind(Moment moment, long fromMillis) {
     rewindChanges(moment.logTimeMillis()).forEach(Runnable::run);
     new InvitationRules(rows, moment.logTimeMillis()).rewind();
+    LoginLink.deleteIf(rows, link -> true);
     changedIndex = moment.index();
     long seconds = (fromMillis - moment.logTimeMillis()) / 1_000;
     note(moment, AccessEvent.Kind.ACCESS, "", "", 0, "log time rewound by " + seconds + " s");
@@ -180,6 +183,7 @@ final class AccessRules {
 
   private Answer decide(Operation.AccessOrder order, Actor actor, Moment moment) {
     InvitationRules invitations = new InvitationRules(rows, moment.logTimeMillis());
+    RosterRules roster = new RosterRules(rows, this, moment.logTimeMillis());
     if (order instanceof Operation.LogIn logIn) {
       return logIn(logIn, moment);
     } else if (order instanceof Operation.LogOut logOut) {
@@ -189,7 +193,11 @@ final class AccessRules {
     } else if (order instanceof Operation.SignUp signUp) {
       return signUp(signUp);
     } else if (order instanceof Operation.AcceptInvitation accept) {
-      return invitations.accept(accept.secret(), () -> addTrader(accept.user(), accept.password()));
+      return invitations.accept(accept.secret(), group -> join(accept, group, roster));
+    } else if (order instanceof Operation.UseCard card) {
+      return useCard(card, moment);
+    } else if (order instanceof Operation.UseLink link) {
+      return useLink(link, moment);
     } else if (order instanceof Operation.RecoverAccess recovery) {
       return recover(recovery);
     } else if (!actor.isAdministrator()) {
@@ -202,6 +210,10 @@ final class AccessRules {
       return setAccess(access);
     } else if (order instanceof Operation.Close close) {
       return close(close);
+    } else if (order instanceof Operation.RosterOrder change) {
+      return roster.apply(change);
+    } else if (order instanceof Operation.CreateLink link) {
+      return createLink(link, actor, moment);
     } else if (!rows.has(Feature.ARCHIVE_AND_TIERS)) {
       return Answer.rejected(Outcome.RULE_FAILED, "this setting needs storage format 6");
     } else if (order instanceof Operation.SetArchive policy) {
@@ -269,6 +281,48 @@ final class AccessRules {
     return Answer.done();
   }
 
+  private Answer useCard(Operation.UseCard order, Moment moment) {
+    User user = AccessReader.user(rows, order.user());
+    boolean counts =
+        user != null
+            && user.code().equals(order.code())
+            && user.hasCode(moment.logTimeMillis(), ClusterLife.idIn(rows));
+    return counts
+        ? setPassword(order.change())
+        : Answer.rejected(Outcome.NOT_LOGGED_IN, "that card has ended meanwhile");
+  }
+
+  private Answer createLink(Operation.CreateLink order, Actor actor, Moment moment) {
+    if (!actor.id().equals(order.user())) {
+      return Answer.rejected(Outcome.PERMISSION_DENIED, "a login link is for its creator");
+    }
+    Answer format = Student.checkFormat(rows.has(Feature.ROSTER), "a login link");
+    if (!format.isRejected()) {
+      LoginLink.create(rows, actor.user(), order, moment.logTimeMillis());
+    }
+    return format;
+  }
+
+  private Answer useLink(Operation.UseLink order, Moment moment) {
+    User user = LoginLink.userOf(rows, order.secret(), moment.logTimeMillis());
+    if (user == null || !user.id().equals(order.user())) {
+      return Answer.rejected(Outcome.NOT_LOGGED_IN, "that link has ended meanwhile");
+    }
+    Answer answer = logIn(order.logIn(), moment);
+    if (!answer.isRejected()) {
+      rows.delete(Table.USERS, UserKeys.loginLink(order.secret()));
+    }
+    return answer;
+  }
+
+  private Answer join(Operation.AcceptInvitation order, String group, RosterRules roster) {
+    Answer answer = addTrader(order.user(), order.password());
+    if (!answer.isRejected() && !group.isEmpty()) {
+      roster.store(order.user(), new Student("", "", group, null));
+    }
+    return answer;
+  }
+
   private Answer signUp(Operation.SignUp order) {
     if (!state.allowsSignUp()) {
       return Answer.rejected(Outcome.PERMISSION_DENIED, "only administrators make users here");
@@ -276,13 +330,20 @@ final class AccessRules {
     return addTrader(order.user(), order.password());
   }
 
-  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
   private Answer addTrader(String name, String password) {
+    Answer answer = checkFree(name);
+    if (!answer.isRejected()) {
+      store(null, User.made(name, Role.TRADER, password));
+    }
+    return answer;
+  }
+
+  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
+  Answer checkFree(String name) {
     if (AccessReader.isTaken(rows, name) || machine.knows(name)) {
       return Answer.rejected(
           Outcome.USER_EXISTS, "the name " + name + " is taken, or looks like one that is");
     }
-    store(null, User.made(name, Role.TRADER, password));
     return Answer.done();
   }
 
@@ -353,7 +414,7 @@ final class AccessRules {
     store(before, base.with(Role.ADMINISTRATOR, base.isPremium(), false).withPassword(password));
   }
 
-  private void store(User before, User after) {
+  void store(User before, User after) {
     users.remove(after.id());
     rows.put(Table.USERS, User.key(after.id()), after.encode());
     if (before == null) {

@@ -66,6 +66,27 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** The longest life of an invitation. */
   public static final int INVITATION_DAYS_MAX = 365;
 
+  /** Characters of a student's real name. */
+  public static final int STUDENT_NAME_LENGTH_MAX = 100;
+
+  /** Characters of a student number. */
+  public static final int STUDENT_NUMBER_LENGTH_MAX = 40;
+
+  /** Characters of the name of a student's or an invitation's group. */
+  public static final int GROUP_LENGTH_MAX = 40;
+
+  /** Students that one operation changes, and cards that it makes or revokes. */
+  public static final int STUDENTS_PER_CALL_MAX = 100;
+
+  /** Users on one page of the class list. */
+  public static final int STUDENT_PAGE_MAX = 1_000;
+
+  /** The longest life of a login card. */
+  public static final int CARD_DAYS_MAX = 14;
+
+  /** The life of a login link. */
+  public static final long LOGIN_LINK_MILLIS = 15 * 60_000;
+
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 

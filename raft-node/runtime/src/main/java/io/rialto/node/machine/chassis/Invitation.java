@@ -15,6 +15,7 @@ import java.util.List;
  * @param endMillis the last millisecond at which it counts
  * @param life the cluster incarnation in which it counts, because a restore forgets revocations and
  *     taken seats; 0 once it is revoked
+ * @param group of those who accept it; empty for none, as always before storage format 10
  */
 public record Invitation(
     String secret,
@@ -23,7 +24,8 @@ public record Invitation(
     String createdBy,
     long createdMillis,
     long endMillis,
-    long life)
+    long life,
+    String group)
     implements Body {
 
   /** So many of the hash's first digits are the id. */
@@ -104,11 +106,12 @@ public record Invitation(
   }
 
   Invitation withSeatTaken() {
-    return new Invitation(secret, seats, seatsTaken + 1, createdBy, createdMillis, endMillis, life);
+    return new Invitation(
+        secret, seats, seatsTaken + 1, createdBy, createdMillis, endMillis, life, group);
   }
 
   Invitation revoked() {
-    return new Invitation(secret, seats, seatsTaken, createdBy, createdMillis, endMillis, 0);
+    return new Invitation(secret, seats, seatsTaken, createdBy, createdMillis, endMillis, 0, group);
   }
 
   private static Invitation decode(byte[] row) {
@@ -121,20 +124,22 @@ public record Invitation(
             value.text(),
             value.number(),
             value.number(),
-            value.number());
+            value.number(),
+            value.isAtEnd() ? "" : value.text());
     value.end();
     return invitation;
   }
 
   byte[] encode() {
-    return new RowEncoder()
-        .text(secret)
-        .number(seats)
-        .number(seatsTaken)
-        .text(createdBy)
-        .number(createdMillis)
-        .number(endMillis)
-        .number(life)
-        .toBytes();
+    RowEncoder row =
+        new RowEncoder()
+            .text(secret)
+            .number(seats)
+            .number(seatsTaken)
+            .text(createdBy)
+            .number(createdMillis)
+            .number(endMillis)
+            .number(life);
+    return (group.isEmpty() ? row : row.text(group)).toBytes();
   }
 }

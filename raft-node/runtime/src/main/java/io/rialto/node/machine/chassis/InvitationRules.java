@@ -2,7 +2,7 @@ package io.rialto.node.machine.chassis;
 
 import io.rialto.node.machine.rows.Table;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Creates and revokes invitations, and counts their seats. */
 record InvitationRules(Rows rows, long nowMillis) {
@@ -10,6 +10,9 @@ record InvitationRules(Rows rows, long nowMillis) {
   Answer create(Operation.CreateInvitation order, String creator) {
     if (!rows.has(Feature.INVITATIONS)) {
       return Answer.rejected(Outcome.RULE_FAILED, "invitations need storage format 7");
+    }
+    if (!order.group().isEmpty() && !rows.has(Feature.ROSTER)) {
+      return Student.checkFormat(false, "a group");
     }
     if (Invitation.find(rows, Invitation.idOf(order.secret())) != null) {
       return Answer.rejected(Outcome.RULE_FAILED, "the invitation's random id is taken; try again");
@@ -25,7 +28,8 @@ record InvitationRules(Rows rows, long nowMillis) {
     }
     long endMillis = nowMillis + order.lifeMillis();
     return store(
-        new Invitation(order.secret(), order.seats(), 0, creator, nowMillis, endMillis, life));
+        new Invitation(
+            order.secret(), order.seats(), 0, creator, nowMillis, endMillis, life, order.group()));
   }
 
   Answer revoke(String id) {
@@ -35,12 +39,16 @@ record InvitationRules(Rows rows, long nowMillis) {
         : store(found.revoked());
   }
 
-  /** Takes a seat only if {@code signUp} adds a user. */
-  Answer accept(String secret, Supplier<Answer> signUp) {
+  /** Takes a seat only if {@code signUp} adds a user. It is given the group. */
+  Answer accept(String secret, Function<String, Answer> signUp) {
     Answer checked = Invitation.check(rows, secret, nowMillis);
-    Answer answer = checked.isRejected() ? checked : signUp.get();
+    if (checked.isRejected()) {
+      return checked;
+    }
+    Invitation invitation = Invitation.find(rows, Invitation.idOf(secret));
+    Answer answer = signUp.apply(invitation.group());
     if (!answer.isRejected()) {
-      store(Invitation.find(rows, Invitation.idOf(secret)).withSeatTaken());
+      store(invitation.withSeatTaken());
     }
     return answer;
   }

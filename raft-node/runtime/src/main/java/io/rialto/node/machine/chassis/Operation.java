@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
@@ -60,6 +61,14 @@ public sealed interface Operation
     default String detail() {
       return "";
     }
+
+    /** Its lines in the access log. */
+    default List<Line> lines() {
+      return List.of(new Line(user(), detail()));
+    }
+
+    /** See {@link AccessEvent}. */
+    record Line(String user, String detail) {}
   }
 
   /** What users do for themselves, without a log-in or before they have one. */
@@ -229,7 +238,12 @@ public sealed interface Operation
     }
   }
 
-  record CreateInvitation(String secret, int seats, long lifeMillis) implements Setting {
+  record CreateInvitation(String secret, int seats, long lifeMillis, String group)
+      implements Setting {
+    public CreateInvitation(String secret, int seats, long lifeMillis) {
+      this(secret, seats, lifeMillis, "");
+    }
+
     @Override
     public String detail() {
       return "invitation "
@@ -246,6 +260,131 @@ public sealed interface Operation
     @Override
     public String detail() {
       return "invitation " + id + " revoked";
+    }
+  }
+
+  /** Changes the class list or its cards, all or nothing; since storage format 10. */
+  sealed interface RosterOrder extends AccessOrder {
+    @Override
+    default String user() {
+      return "";
+    }
+  }
+
+  /**
+   * Creates and changes students, each at most once.
+   *
+   * @param revision that the class list must have; null for any
+   */
+  record PutStudents(List<StudentChange> changes, Long revision) implements RosterOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.USER;
+    }
+
+    @Override
+    public List<Line> lines() {
+      return changes.stream()
+          .map(
+              change ->
+                  new Line(change.user(), change.isNew() ? "added, class list" : "class list"))
+          .toList();
+    }
+  }
+
+  record StudentChange(String user, boolean isNew, Student student) {}
+
+  record MakeCards(List<Card> cards, long lifeMillis) implements RosterOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.CODE;
+    }
+
+    @Override
+    public List<Line> lines() {
+      String detail = "card, valid for " + lifeMillis / 1_000 + " s";
+      return cards.stream().map(card -> new Line(card.user(), detail)).toList();
+    }
+  }
+
+  /**
+   * A code with which a trader sets a password.
+   *
+   * @param code its SHA-256, in hex
+   */
+  record Card(String user, String code) {}
+
+  record RevokeCards(List<String> users) implements RosterOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.USER;
+    }
+
+    @Override
+    public List<Line> lines() {
+      return users.stream().map(user -> new Line(user, "card revoked")).toList();
+    }
+  }
+
+  /**
+   * Sets a password unless the card has ended meanwhile; since storage format 10, as are the next
+   * two.
+   *
+   * @param code its SHA-256, in hex
+   */
+  record UseCard(String code, SetPassword change) implements OwnOrder {
+    @Override
+    public String user() {
+      return change.user();
+    }
+
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.PASSWORD;
+    }
+
+    @Override
+    public String detail() {
+      return "card";
+    }
+  }
+
+  /**
+   * Creates a {@link LoginLink} of the caller.
+   *
+   * @param secret its SHA-256, in hex
+   */
+  record CreateLink(String user, String secret, long lifeMillis) implements AccessOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.USER;
+    }
+
+    @Override
+    public String detail() {
+      return "login link created";
+    }
+  }
+
+  /**
+   * Logs in, and ends the link.
+   *
+   * @param secret its SHA-256, in hex
+   */
+  record UseLink(String secret, LogIn logIn) implements OwnOrder {
+    @Override
+    public String user() {
+      return logIn.user();
+    }
+
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.LOG_IN;
+    }
+
+    @Override
+    public String detail() {
+      return "login link";
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.Locale;
  * @param password as whoever hashed it wants it back; empty for none
  * @param code SHA-256, in hex, of a code with which a password may be set; empty for none
  * @param codeEndMillis the last millisecond of log time at which the code counts
+ * @param cardLife if the code is a login card, the cluster incarnation in which it counts, because
+ *     a restore forgets its use and revocation; else 0
  */
 public record User(
     String id,
@@ -22,7 +24,8 @@ public record User(
     boolean isDisabled,
     String password,
     String code,
-    long codeEndMillis) {
+    long codeEndMillis,
+    long cardLife) {
 
   private static final byte BY_NAME = 1;
   private static final byte BY_LIKENESS = 2;
@@ -51,7 +54,7 @@ public record User(
   }
 
   /** The same for all names that are taken for one another in many typefaces. */
-  private static String likeness(String id) {
+  static String likeness(String id) {
     return lowerCase(id)
         .replaceAll("[i1|!]", "l")
         .replace('0', 'o')
@@ -64,7 +67,7 @@ public record User(
   }
 
   static User made(String id, Role role, String password) {
-    return new User(id, role, false, 1, false, password, "", 0);
+    return new User(id, role, false, 1, false, password, "", 0, 0);
   }
 
   static User decode(byte[] row) {
@@ -78,37 +81,57 @@ public record User(
             value.byte1() != 0,
             value.text(),
             value.text(),
-            value.number());
+            value.number(),
+            value.isAtEnd() ? 0 : value.number());
     value.end();
     return user;
   }
 
   byte[] encode() {
-    return new RowEncoder()
-        .text(id)
-        .byte1(role.number())
-        .byte1(isPremium ? 1 : 0)
-        .number(version)
-        .byte1(isDisabled ? 1 : 0)
-        .text(password)
-        .text(code)
-        .number(codeEndMillis)
-        .toBytes();
+    RowEncoder row =
+        new RowEncoder()
+            .text(id)
+            .byte1(role.number())
+            .byte1(isPremium ? 1 : 0)
+            .number(version)
+            .byte1(isDisabled ? 1 : 0)
+            .text(password)
+            .text(code)
+            .number(codeEndMillis);
+    return (isCodeACard() ? row.number(cardLife) : row).toBytes();
   }
 
   /** The same with what is no secret changed; log-ins go on only if rights stay as they are. */
   User with(Role newRole, boolean newPremium, boolean newDisabled) {
     long next = newRole == role && newDisabled == isDisabled ? version : version + 1;
-    return new User(id, newRole, newPremium, next, newDisabled, password, code, codeEndMillis);
+    User after =
+        new User(
+            id, newRole, newPremium, next, newDisabled, password, code, codeEndMillis, cardLife);
+    // A card that was printed for a trader must not open an administrator's login.
+    return isCodeACard() && newRole != role ? after.withCode("", 0) : after;
   }
 
   /** The same with a new password, which ends all log-ins and the code. */
   User withPassword(String newPassword) {
-    return new User(id, role, isPremium, version + 1, isDisabled, newPassword, "", 0);
+    return new User(id, role, isPremium, version + 1, isDisabled, newPassword, "", 0, 0);
   }
 
   User withCode(String newCode, long newEndMillis) {
-    return new User(id, role, isPremium, version, isDisabled, password, newCode, newEndMillis);
+    return withCard(newCode, newEndMillis, 0);
+  }
+
+  User withCard(String newCode, long newEndMillis, long life) {
+    return new User(
+        id, role, isPremium, version, isDisabled, password, newCode, newEndMillis, life);
+  }
+
+  public boolean isCodeACard() {
+    return cardLife != 0;
+  }
+
+  /** Whether there is a code that counts at this log time, in this cluster incarnation. */
+  public boolean hasCode(long logTimeMillis, long clusterLife) {
+    return logTimeMillis <= codeEndMillis && (!isCodeACard() || cardLife == clusterLife);
   }
 
   public boolean isAdministrator() {

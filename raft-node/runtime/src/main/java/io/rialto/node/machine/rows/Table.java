@@ -52,7 +52,10 @@ public enum Table {
   AUDIT_INDEX(16),
   /** All users, by slot (4 bytes, big-endian); without values. Since the fifth form. */
   USER_SLOTS(17),
-  /** Who may log in, by name in lower case; and without values, what the names look like. */
+  /**
+   * Who may log in, by name in lower case; and without values, what the names look like. Since
+   * format 10 also the class list and login links.
+   */
   USERS(18),
   /** Log-ins, by user and the SHA-256 of their secret. */
   LOG_INS(19),

@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.auth;
 
+import io.grpc.BindableService;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.access.PasswordThread;
 import io.rialto.node.access.Passwords;
@@ -14,6 +15,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Sequencer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,7 +55,19 @@ public final class AccessControl implements AutoCloseable {
     return new Authentication(machine, transport, notes, refusals, callThreads);
   }
 
-  public AccessService service(Reads reads, StreamedScans scans, Archive archive) {
+  /** Those about users, their logins, invitations and the class list. */
+  public List<BindableService> services(
+      Reads reads, ReadThreads readThreads, StreamedScans scans, Archive archive) {
+    AccessService access = service(reads, scans, archive);
+    CurrentState state = new CurrentState(machine, reads, readThreads);
+    return List.of(
+        access,
+        new InvitationService(machine, operations, passwords, state),
+        new LoginLinkService(operations, access, state),
+        new RosterService(operations, passwords, state));
+  }
+
+  private AccessService service(Reads reads, StreamedScans scans, Archive archive) {
     return new AccessService(
         machine,
         transport,
@@ -62,10 +76,6 @@ public final class AccessControl implements AutoCloseable {
         operations,
         new AccessReads(machine, scans, archive),
         logIns);
-  }
-
-  public InvitationService invitations(Reads reads, ReadThreads readThreads) {
-    return new InvitationService(machine, operations, passwords, reads, readThreads);
   }
 
   /** Hashes on this node, also for a leader. */

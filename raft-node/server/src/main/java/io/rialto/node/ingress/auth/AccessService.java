@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.Failures;
+import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.ops.Transport;
@@ -100,16 +101,29 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
     logIn(
         credentials.byPassword(name, request.getPassword(), Authentication.origin().address()),
         request.getRemember(),
+        "",
         out);
   }
 
   @Override
   public void logInWithCertificate(CertificateRequest request, StreamObserver<LogInReply> out) {
-    logIn(credentials.byCertificate(Authentication.origin().client()), request.getRemember(), out);
+    logIn(
+        credentials.byCertificate(Authentication.origin().client()),
+        request.getRemember(),
+        "",
+        out);
+  }
+
+  /** For the hash of a link's secret. */
+  void logInWithLink(String link, StreamObserver<LogInReply> out) {
+    logIn(credentials.byLink(link), true, link, out);
   }
 
   private void logIn(
-      CompletableFuture<User> proven, boolean remember, StreamObserver<LogInReply> out) {
+      CompletableFuture<User> proven,
+      boolean remember,
+      String link,
+      StreamObserver<LogInReply> out) {
     Caller caller = Authentication.caller();
     then(
         proven.whenComplete((user, failure) -> count(failure)),
@@ -124,13 +138,17 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
                   .setUserVersion(user.version())
                   .setSecret(Token.sha256(secret))
                   .setLifeMillis(lifeMillis)
+                  .setLink(link)
                   .build();
           orders.submit(
               caller,
               operation -> operation.setLogIn(order),
               out,
               LogInReply.getDefaultInstance(),
-              result -> reply(result, secret, user, lifeMillis));
+              result ->
+                  !link.isEmpty() && result.reply().outcome() == Outcome.NOT_LOGGED_IN
+                      ? Replies.refused(LogInReply.getDefaultInstance(), Refusal.wrongLink())
+                      : reply(result, secret, user, lifeMillis));
         });
   }
 
@@ -202,10 +220,11 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
     if (isRefused(name, request.getNewPassword(), out)) {
       return;
     }
+    boolean isByCode = !request.getCode().isEmpty();
     CompletableFuture<User> proven =
-        request.getCode().isEmpty()
-            ? credentials.byPassword(name, request.getOldPassword(), address)
-            : credentials.byCode(name, request.getCode(), address);
+        isByCode
+            ? credentials.byCode(name, request.getCode(), address)
+            : credentials.byPassword(name, request.getOldPassword(), address);
     then(
         proven
             .whenComplete((user, failure) -> countRefusal(failure))
@@ -219,6 +238,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
                                     .setUser(user.id())
                                     .setUserVersion(user.version())
                                     .setPassword(hashed)
+                                    .setCard(isByCode && user.isCodeACard() ? user.code() : "")
                                     .build())),
         out,
         KIND,

@@ -5,6 +5,8 @@ import io.rialto.node.access.LoginThrottle;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.LoginLink;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -70,8 +72,27 @@ public final class CredentialVerifier {
           user != null
               && !user.isDisabled()
               && user.code().equals(Passwords.hashOfCode(code))
-              && view.applied().logTimeMillis() <= user.codeEndMillis();
+              && user.hasCode(view.applied().logTimeMillis(), ClusterLife.idIn(view));
       return isRight ? user : null;
+    }
+  }
+
+  /** The same for the hash of a login link's secret, whose 256 bits need no throttle. */
+  CompletableFuture<User> byLink(String secret) {
+    return whenCurrent(
+        () -> {
+          User user = userOfLink(secret);
+          if (user != null) {
+            return CompletableFuture.completedFuture(user);
+          }
+          notes.refused("");
+          return refused(Refusal.wrongLink());
+        });
+  }
+
+  private User userOfLink(String secret) {
+    try (StateView view = machine.briefView()) {
+      return LoginLink.userOf(view, secret, view.applied().logTimeMillis());
     }
   }
 

@@ -4,8 +4,6 @@ import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.reads.ReadCaller;
-import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
@@ -16,6 +14,7 @@ import io.rialto.node.machine.chassis.Invitation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Student;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
@@ -36,7 +35,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** Serves invitations. Only the hash of a secret goes into the log. */
 public final class InvitationService extends InvitationsGrpc.InvitationsImplBase {
@@ -46,26 +44,28 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   private final ReplicatedMachine machine;
   private final AccessOperations operations;
   private final Passwords passwords;
-  private final Reads reads;
-  private final ReadThreads threads;
+  private final CurrentState state;
 
   InvitationService(
       ReplicatedMachine machine,
       AccessOperations operations,
       Passwords passwords,
-      Reads reads,
-      ReadThreads threads) {
+      CurrentState state) {
     this.machine = machine;
     this.operations = operations;
     this.passwords = passwords;
-    this.reads = reads;
-    this.threads = threads;
+    this.state = state;
   }
 
   @Override
   public void createInvitation(
       CreateInvitationRequest request, StreamObserver<InvitationReply> out) {
     if (isRefused(fault(request), out)) {
+      return;
+    }
+    Answer format = Student.checkFormat(machine.standing().has(Feature.ROSTER), "a group");
+    if (format.isRejected() && !request.getGroup().isEmpty()) {
+      AccessOperations.answer(out, RosterReplies.rejected(KIND, format));
       return;
     }
     byte[] random = Arrays.copyOf(Token.newSecret(), SECRET_BYTES);
@@ -77,6 +77,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
                 .getSetCodeBuilder()
                 .setCode(hash(secret))
                 .setInvitationSeats(request.getSeats())
+                .setInvitationGroup(request.getGroup())
                 .setLifeMillis(request.getLifeMillis()),
         out,
         KIND,
@@ -97,7 +98,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
       return Optional.of(
           "an invitation expires in 1m to " + ChassisLimits.INVITATION_DAYS_MAX + "d");
     }
-    return Optional.empty();
+    return RosterShape.groupFault(request.getGroup());
   }
 
   @Override
@@ -122,7 +123,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
       ListInvitationsRequest request, StreamObserver<ListInvitationsReply> out) {
     Identity identity = Authentication.identity();
     AccessService.then(
-        read(view -> list(identity, view)),
+        state.read(view -> list(identity, view)),
         out,
         ListInvitationsReply.getDefaultInstance(),
         reply -> AccessOperations.answer(out, reply));
@@ -146,8 +147,9 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
     }
     String secret = hash(request.getSecret());
     Context call = Context.current();
+    // Linearizable, or a deposed leader would take a new invitation for unknown.
     CompletableFuture<Answer> checked =
-        read(view -> Invitation.check(view, secret, view.applied().logTimeMillis()));
+        state.read(view -> Invitation.check(view, secret, view.applied().logTimeMillis()));
     AccessService.then(
         checked,
         out,
@@ -169,18 +171,8 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
           : Optional.of("a check takes neither a user nor a password");
     }
     return NameAdvice.check(request.getUser())
-        .or(() -> reserved(request.getUser()))
+        .or(() -> ReservedNames.fault(request.getUser()))
         .or(() -> passwords.fault(request.getPassword()));
-  }
-
-  /** Names that a command line takes for an option or a file, or that the ranking leaves out. */
-  private static Optional<String> reserved(String user) {
-    if (user.startsWith("-") || user.startsWith("@")) {
-      return Optional.of("a name cannot begin with - or @");
-    }
-    return user.startsWith("prove-")
-        ? Optional.of("names that begin with prove- are reserved for test accounts")
-        : Optional.empty();
   }
 
   private void signUp(
@@ -204,21 +196,6 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
               KIND,
               this::reply);
         });
-  }
-
-  /** Linearizable, or a deposed leader would take a new invitation for unknown. */
-  private <T> CompletableFuture<T> read(Function<StateView, T> query) {
-    CompletableFuture<T> found = new CompletableFuture<>();
-    return threads
-        .point(
-            ReadCaller.current(),
-            reads.whenCurrent(),
-            () -> {
-              try (StateView view = machine.view()) {
-                found.complete(query.apply(view));
-              }
-            })
-        .thenCompose(done -> found);
   }
 
   private boolean isRefused(Optional<String> fault, StreamObserver<InvitationReply> out) {
@@ -260,6 +237,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
         .setCreatedBy(stored.createdBy())
         .setCreatedMillis(stored.createdMillis())
         .setEndMillis(stored.endMillis())
+        .setGroup(stored.group())
         .setStatus(stored.status(clusterLife, nowMillis).name().toLowerCase(Locale.ROOT))
         .build();
   }

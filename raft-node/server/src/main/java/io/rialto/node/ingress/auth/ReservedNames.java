@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,6 +19,18 @@ final class ReservedNames {
   private static final Set<String> NAMES = Set.of("admin", "ranking");
 
   private ReservedNames() {}
+
+  /**
+   * Also names that a command line takes for an option or a file, or that the ranking leaves out.
+   */
+  static Optional<String> fault(String user) {
+    if (user.startsWith("-") || user.startsWith("@")) {
+      return Optional.of("a name cannot begin with - or @");
+    }
+    return user.startsWith("prove-")
+        ? Optional.of("names that begin with prove- are reserved for test accounts")
+        : Optional.empty();
+  }
 
   /** Throws a refusal if such records exist or can arise. A taken name is left to the log. */
   static void requireFree(ReplicatedMachine machine, String name) {

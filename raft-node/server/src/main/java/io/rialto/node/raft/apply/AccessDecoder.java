@@ -24,6 +24,14 @@ final class AccessDecoder {
       case SIGN_UP -> signUp(logged.getSignUp());
       case PUT_USER -> putUser(logged.getPutUser());
       case SET_CODE -> setCode(logged.getSetCode());
+      case PUT_STUDENTS -> RosterDecoder.students(logged.getPutStudents());
+      case MAKE_CARDS -> RosterDecoder.cards(logged.getMakeCards());
+      case REVOKE_CARDS -> new Operation.RevokeCards(logged.getRevokeCards().getUsersList());
+      case CREATE_LINK ->
+          new Operation.CreateLink(
+              logged.getCreateLink().getUser(),
+              logged.getCreateLink().getSecret(),
+              logged.getCreateLink().getLifeMillis());
       case SET_ACCESS ->
           new Operation.SetAccess(
               logged.getSetAccess().getIsClosed(), logged.getSetAccess().getAllowsSignUp());
@@ -63,13 +71,16 @@ final class AccessDecoder {
       ApiKey key = new ApiKey(logged.getKeyName(), logged.getKeyMayTrade());
       return new Operation.CreateKey(logged.getUser(), key, logged.getSecret());
     }
-    return new Operation.LogIn(
-        logged.getUser(), logged.getUserVersion(), logged.getSecret(), logged.getLifeMillis());
+    Operation.LogIn logIn =
+        new Operation.LogIn(
+            logged.getUser(), logged.getUserVersion(), logged.getSecret(), logged.getLifeMillis());
+    return logged.getLink().isEmpty() ? logIn : new Operation.UseLink(logged.getLink(), logIn);
   }
 
-  private static Operation.SetPassword setPassword(SetPassword logged) {
-    return new Operation.SetPassword(
-        logged.getUser(), logged.getUserVersion(), logged.getPassword());
+  private static Operation setPassword(SetPassword logged) {
+    Operation.SetPassword change =
+        new Operation.SetPassword(logged.getUser(), logged.getUserVersion(), logged.getPassword());
+    return logged.getCard().isEmpty() ? change : new Operation.UseCard(logged.getCard(), change);
   }
 
   private static Operation.PutUser putUser(PutUser logged) {
@@ -91,7 +102,10 @@ final class AccessDecoder {
   private static Operation setCode(SetCode logged) {
     if (logged.getInvitationSeats() > 0) {
       return new Operation.CreateInvitation(
-          logged.getCode(), logged.getInvitationSeats(), logged.getLifeMillis());
+          logged.getCode(),
+          logged.getInvitationSeats(),
+          logged.getLifeMillis(),
+          logged.getInvitationGroup());
     }
     if (!logged.getRevokedInvitation().isEmpty()) {
       return new Operation.RevokeInvitation(logged.getRevokedInvitation());

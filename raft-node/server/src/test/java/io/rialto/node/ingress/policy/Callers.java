@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Enables authentication on a cluster, and gives channels that carry its users' tokens. */
 final class Callers {
-  private static final String PASSWORD = "correct horse battery";
+  static final String PASSWORD = "correct horse battery";
 
   final Channel nobody;
   final Channel root;

@@ -13,6 +13,7 @@ import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
+import io.rialto.proto.roster.RosterProto;
 import io.rialto.proto.trading.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ class PolicyTableTest {
     return Stream.of(
             Command.getDescriptor().getFile(),
             LogInRequest.getDescriptor().getFile(),
+            RosterProto.getDescriptor(),
             StatusRequest.getDescriptor().getFile(),
             ArchivePolicy.getDescriptor().getFile(),
             JoinRequest.getDescriptor().getFile(),
