@@ -24,6 +24,9 @@ final class Account {
   /** Added to the row's count of amounts and triggers, which stays below it, if funding follows. */
   private static final long HAS_FUNDING = 1 << 20;
 
+  /** The same if an activity follows. */
+  private static final long HAS_ACTIVITY = 1 << 21;
+
   private final UserRows rows;
 
   private long cashCents;
@@ -38,6 +41,8 @@ final class Account {
 
   /** Null if it is unknown, as for an account from before storage format 7. */
   private Funding funding;
+
+  private Activity activity = Activity.UNKNOWN;
 
   private boolean inUse;
   private boolean changed;
@@ -75,6 +80,7 @@ final class Account {
             new PendingOrders(rows, 0),
             new StandingOrders(rows, 0),
             new LatestTransactions(rows));
+    account.activity = rows.has(Feature.ACCOUNT_ACTIVITY) ? Activity.OPENED : Activity.UNKNOWN;
     account.changed = true;
     return account;
   }
@@ -99,7 +105,9 @@ final class Account {
     PendingOrders pending = new PendingOrders(rows, decoder.number());
     long standing = decoder.number();
     Funding funding =
-        standing < HAS_FUNDING ? null : new Funding(decoder.number(), decoder.number());
+        (standing & HAS_FUNDING) == 0 ? null : new Funding(decoder.number(), decoder.number());
+    Activity activity =
+        (standing & HAS_ACTIVITY) == 0 ? Activity.UNKNOWN : Activity.decode(decoder);
     Account account =
         new Account(
             rows,
@@ -111,6 +119,7 @@ final class Account {
             new StandingOrders(rows, standing % HAS_FUNDING),
             transactions.apply(rows, decoder));
     account.funding = funding;
+    account.activity = activity;
     return account;
   }
 
@@ -189,6 +198,10 @@ final class Account {
 
   Holding holding(String symbol) {
     return holdings.of(symbol);
+  }
+
+  long holdingCount() {
+    return holdings.count();
   }
 
   /** The pending order of this side that ends first; null if there is none. */
@@ -283,6 +296,26 @@ final class Account {
   void countDepositsFromNow() {
     funding = new Funding(cashCents, 0);
     changed = true;
+  }
+
+  Activity activity() {
+    return activity;
+  }
+
+  /** An order or a trigger has filled. */
+  void countTrade(long millis) {
+    if (rows.has(Feature.ACCOUNT_ACTIVITY)) {
+      activity = activity.tradedAt(millis);
+      changed = true;
+    }
+  }
+
+  /** A reset has ended. */
+  void countReset(long millis) {
+    if (rows.has(Feature.ACCOUNT_ACTIVITY)) {
+      activity = activity.resetAt(millis);
+      changed = true;
+    }
   }
 
   /** An action replaces a holding that no order has a claim on, and pays so much. */
@@ -462,12 +495,13 @@ final class Account {
         .number(holdings.count())
         .number(holdings.shares())
         .number(pending.count());
-    return funding == null
-        ? encoder.number(standing.count())
-        : encoder
-            .number(standing.count() + HAS_FUNDING)
-            .number(funding.depositedCents())
-            .number(funding.withdrawnCents());
+    boolean hasActivity = !activity.equals(Activity.UNKNOWN);
+    encoder.number(
+        standing.count() + (funding == null ? 0 : HAS_FUNDING) + (hasActivity ? HAS_ACTIVITY : 0));
+    if (funding != null) {
+      encoder.number(funding.depositedCents()).number(funding.withdrawnCents());
+    }
+    return hasActivity ? activity.encodeInto(encoder) : encoder;
   }
 
   private String balances() {

@@ -190,6 +190,7 @@ final class Actions {
     long cents = settings.rules().getStartingCashCents() - account.cashCents();
     account.add(cents);
     account.countDepositsFromNow();
+    account.countReset(trail.moment().logTimeMillis());
     trail.adjusted(job.number, account, asBegun(job), "", 0, cents);
     return true;
   }

@@ -39,6 +39,7 @@ public final class CallRules {
           new CorrectRanking(),
           new ListValues(),
           new ListHoldings(),
+          new ListActivity(),
           new SearchCompanies(),
           new ListCompanies(),
           new GetPriceSeries());

@@ -90,8 +90,13 @@ final class Comparison {
 
   private record Change(int rank, OptionalLong profitCents, OptionalLong returnPpm) {}
 
+  /** An account that has been reset since has no change, like one that has been opened since. */
   private Change changeTo(Portfolio now) {
-    Portfolio then = closing.flatMap(stored -> rows.value(stored, now.getUser())).orElse(null);
+    Portfolio then =
+        closing
+            .flatMap(stored -> rows.value(stored, now.getUser()))
+            .filter(value -> value.getResets() == now.getResets())
+            .orElse(null);
     int rank = then == null ? 0 : standings.rankOf(unranked(then));
     return then != null && now.hasReturnPpm() && then.hasReturnPpm()
         ? new Change(

@@ -2,11 +2,14 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.rows.RowSink;
 import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.ClosingValue;
 import io.rialto.proto.calls.ListValuesRequest;
 import io.rialto.proto.calls.ValueHistory;
+import java.util.List;
 
-/** Shows an account's value at each stored closing. */
+/** Shows an account's value at each stored closing since its last reset. */
 final class ListValues implements CallRule.OfQuery<ListValuesRequest> {
   @Override
   public Class<ListValuesRequest> requestType() {
@@ -20,7 +23,9 @@ final class ListValues implements CallRule.OfQuery<ListValuesRequest> {
 
   @Override
   public Answer answer(ListValuesRequest request, QueryContext context) {
-    if (!AccountReader.exists(context.state(), request.getUser())) {
+    Account current =
+        Account.load(new UserRows(request.getUser(), context.state(), RowSink.NOWHERE));
+    if (current == null) {
       return Rejections.unknownUser(request.getUser());
     }
     ClosingRows rows = new ClosingRows(context.state());
@@ -41,6 +46,18 @@ final class ListValues implements CallRule.OfQuery<ListValuesRequest> {
             .ifPresent(history::setFinalPortfolio);
       }
     }
-    return CallReply.done(history.build());
+    List<ClosingValue> values = sinceReset(history.getValuesList(), current);
+    return CallReply.done(history.clearValues().addAllValues(values).build());
+  }
+
+  /** A reset after the final closing changes no result, and so hides nothing. */
+  private static List<ClosingValue> sinceReset(List<ClosingValue> values, Account current) {
+    long resets =
+        values.stream()
+            .filter(ClosingValue::getFinal)
+            .map(value -> value.getPortfolio().getResets())
+            .findAny()
+            .orElse(current.activity().resets());
+    return values.stream().filter(value -> value.getPortfolio().getResets() == resets).toList();
   }
 }

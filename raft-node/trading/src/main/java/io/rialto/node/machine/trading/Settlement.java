@@ -261,12 +261,16 @@ final class Settlement {
         if (round.turnOf(trigger) != Round.Turn.FILL) {
           continue;
         }
+        long shares = account.holding(trigger.symbol()).total();
         if (!trigger.isOrder()) {
           StandingRules.fireIfPossible(
               account, account.standing(trigger.side(), trigger.symbol()), round.priceCents());
         } else if (!trigger.expiresBefore(round.timeMillis())) {
           Order order = OrderRules.orderOf(reader, trigger);
           ended.put(order.getId(), Orders.execute(account, order, round));
+        }
+        if (account.holding(trigger.symbol()).total() != shares) {
+          account.countTrade(round.timeMillis());
         }
       }
     }

@@ -71,9 +71,10 @@ final class Trail {
     block.system(number, user(account), kind, symbol, cents);
   }
 
-  /** Follows the event of a commit or a firing. */
+  /** Follows the event of a commit or a firing. Every fill passes here, so it is counted here. */
   void filled(long number, Side side, Account account, String symbol, long shares) {
     fills.add(Map.entry(symbol, side));
+    account.countTrade(moment.logTimeMillis());
     if (hasFills) {
       block.fill(number, user(account), side.orderKind(), symbol, shares);
     }

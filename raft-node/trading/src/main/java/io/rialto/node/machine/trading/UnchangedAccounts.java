@@ -75,7 +75,7 @@ record UnchangedAccounts(ClosingRun.Parts parts, Closing closing) {
       }
       // Not from its rows, which lack this entry's changes.
       Portfolio now = valuation.of(parts.accounts().peek(user), Integer.MAX_VALUE);
-      if (!now.toBuilder().clearPositions().build().equals(then)) {
+      if (!now.toBuilder().clearPositions().clearResets().build().equals(then)) {
         return Optional.of("the account of " + user + " has changed since");
       }
       rowCount += now.getPositionsCount();

@@ -87,6 +87,7 @@ final class Valuation {
         account.user(),
         account.cashCents() + account.reservedCents(),
         account.funding(),
+        account.activity().resets(),
         positions,
         positionsMax);
   }
@@ -127,19 +128,27 @@ final class Valuation {
               .clearHalted()
               .build());
     }
-    return total(inputs.getUser(), inputs.getCashCents(), funding, positions, positionsMax);
+    return total(
+        inputs.getUser(),
+        inputs.getCashCents(),
+        funding,
+        inputs.getResets(),
+        positions,
+        positionsMax);
   }
 
   private static Portfolio total(
       String user,
       long cash,
       Optional<Funding> funding,
+      long resets,
       List<Position> positions,
       int positionsMax) {
     Portfolio.Builder portfolio =
         Portfolio.newBuilder()
             .setUser(user)
             .setCashCents(cash)
+            .setResets(resets)
             .addAllPositions(positions.subList(0, Math.min(positions.size(), positionsMax)))
             .setPriceTimeMillis(
                 positions.stream()
