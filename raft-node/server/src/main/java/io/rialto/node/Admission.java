@@ -144,7 +144,8 @@ final class Admission {
 
   /** A node that was never admitted has not moved, so another one has joined under its id. */
   private boolean isIdOfAMovedMember() throws IOException {
-    return !membership.isReadReplica()
+    return membership.isNewcomer()
+        && !membership.isReadReplica()
         && membership.moves().recorded(membership.nodeId()).isPresent()
         && new JoinMark(path).isChangeable();
   }

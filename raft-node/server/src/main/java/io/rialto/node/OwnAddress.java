@@ -36,7 +36,8 @@ final class OwnAddress {
     Optional<Member> recorded = moves.addressOf(given.id());
     if (wanted.isPresent()) {
       membership.startAt(wanted.get());
-    } else if (recorded.isPresent() && !new JoinMark(directory).isChangeable()) {
+    } else if (recorded.isPresent()
+        && !(membership.isNewcomer() && new JoinMark(directory).isChangeable())) {
       Member moved = recorded.get();
       boolean hasMovedAlong = moves.home().orElse(moved).raft().equals(moved.raft());
       if (!hasMovedAlong && !given.raft().equals(moved.raft())) {

@@ -160,7 +160,10 @@ class JoinStartTest {
     Member self = claim("--read-replica", "--address=" + address);
     replicas = List.of(self);
 
-    assertRefused("--move-to", "--read-replica", "--address=" + HERE + ":1/" + HERE + ":2");
+    assertRefused(
+        "read replica n2 at " + address,
+        "--read-replica",
+        "--address=" + HERE + ":1/" + HERE + ":2");
 
     assertThat(claim("--read-replica", "--address=" + address)).isEqualTo(self);
   }

@@ -104,6 +104,12 @@ public final class LocalMoves {
     long overriding = statuses().values().stream().filter(NodeStatus::getOverridesMoves).count();
     if (overriding < running.size() && (overriding > 0 || voters.size() == 2)) {
       for (String voter : voters) {
+        if (!running.contains(voter)) {
+          ClusterLayout.requireFreePorts(cluster.file(), voter);
+        }
+      }
+      progress.accept("the voters differ about an address: restarting all of them");
+      for (String voter : voters) {
         stop(voter);
       }
       cluster.startNodes();

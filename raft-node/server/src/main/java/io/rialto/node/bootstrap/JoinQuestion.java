@@ -55,8 +55,8 @@ public final class JoinQuestion {
    * Tries the endpoints of {@code --join} in turn. An {@code --id} that is taken becomes the next
    * generation, as n1.2 after n1, because Ratis knows an id by its first address.
    *
-   * @param before what the node has stored. It stays if the cluster has that read replica, which is
-   *     added before it has an entry, and may have missed the reply.
+   * @param before what the node has stored. It cannot change if the cluster has that read replica,
+   *     which is added before it has an entry, and may have missed the reply.
    * @param kept the node at the addresses that it keeps; empty to take those of the options
    * @param refusedId the id that a leader has refused this node
    * @throws AddressException if the node has no address that its peers would accept
@@ -94,7 +94,11 @@ public final class JoinQuestion {
       if (before.isPresent()
           && before.get().isReadReplica()
           && told.getReadReplicasList().contains(before.get().self().toProto())) {
-        return before.get();
+        Member self = before.get().self();
+        throw new AddressException(
+            "the cluster has this node as the read replica %s at %s, and it has no data yet. Start it with that id and address, or remove it and join on an empty directory"
+                .formatted(self.id(), self.addresses()),
+            null);
       }
       List<Member> members = told.getMembersList().stream().map(Member::of).toList();
       String addresses =
