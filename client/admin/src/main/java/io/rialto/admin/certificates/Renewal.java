@@ -58,6 +58,18 @@ public final class Renewal {
     renewConsole(folder, now, progress);
   }
 
+  /** Sees to it that the folder has a self-signed console certificate for this host. */
+  public static void keepConsoleValid(
+      Path folder, String host, Instant now, Consumer<String> progress) throws IOException {
+    Path console = folder.resolve(TlsFolder.CONSOLE);
+    if (Files.exists(console) && CertificateMaker.hostsOf(console).contains(host)) {
+      renewConsole(folder, now, progress);
+    } else {
+      CertificateMaker.makeForConsole(folder, List.of(host));
+      progress.accept("made " + console + ", which is self-signed: browsers will warn about it");
+    }
+  }
+
   /** The cluster runs without this one, so a failure is only reported. */
   private static void renewConsole(Path folder, Instant now, Consumer<String> progress) {
     Path console = folder.resolve(TlsFolder.CONSOLE);

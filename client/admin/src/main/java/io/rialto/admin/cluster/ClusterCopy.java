@@ -30,7 +30,7 @@ final class ClusterCopy {
 
   /** They lead to the original's console. */
   private static final List<String> CONSOLE_FILES =
-      List.of("helper.json", "public-url", Ports.CONSOLE_FILE);
+      List.of("helper.json", "public-url", ConsoleListener.FILE, Ports.CONSOLE_FILE);
 
   private final Relocation relocation;
   private final Path directory;

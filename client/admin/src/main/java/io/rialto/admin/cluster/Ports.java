@@ -67,7 +67,7 @@ public final class Ports {
     Set<String> reserved = new HashSet<>();
     for (ClusterDirectory known : KnownClusters.all()) {
       Path file = known.path().resolve(CONSOLE_FILE);
-      if (Files.isReadable(file) && ConsoleUrl.saved(known.path()).isPresent()) {
+      if (Files.isReadable(file) && keepsConsolePort(known.path())) {
         reserved.add(Files.readString(file).strip());
       }
     }
@@ -95,6 +95,11 @@ public final class Ports {
     int port = forConsole();
     Files.writeString(remembered, port + "\n");
     return port;
+  }
+
+  /** Whether a reverse proxy's configuration, or people's bookmarks, have the console's port. */
+  public static boolean keepsConsolePort(Path directory) throws IOException {
+    return ConsoleUrl.saved(directory).isPresent() || ConsoleListener.isSaved(directory);
   }
 
   /** False if somebody listens on the port or has leased it. */

@@ -119,10 +119,14 @@ public final class Companions {
     OrderlyEnd.of(processes.map(ProcessMark::of).toList(), System.err::println);
   }
 
-  /** An id may be another process's by now: only ours name this directory. */
+  /**
+   * An id may be another process's by now: only ours name this directory. So does this process,
+   * which may have that id itself after a reboot, or give it to a thread.
+   */
   private static boolean isOf(long process, Path directory) {
     return ProcessHandle.of(process)
         .map(Companions::commandLine)
+        .filter(line -> !line.equals(commandLine(ProcessHandle.current())))
         .orElse("")
         .contains(directory.toString());
   }

@@ -1,5 +1,6 @@
 package io.rialto.admin.helper;
 
+import io.rialto.admin.cluster.ConsoleListener;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.Launch;
 import io.rialto.admin.cluster.Ports;
@@ -10,6 +11,7 @@ import io.rialto.client.cli.ConsoleUrl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
@@ -26,6 +28,7 @@ final class ConsoleKeeper {
 
   private final Path directory;
   private final Programs programs;
+  private final Optional<ConsoleListener> listener;
   private final int port;
   private final boolean prefersC1;
 
@@ -38,15 +41,15 @@ final class ConsoleKeeper {
     this.directory = directory;
     this.programs = programs;
     this.prefersC1 = ProcessCluster.open(directory, programs, line -> {}).prefersC1();
-    // A reverse proxy has the port in its configuration.
+    this.listener = ConsoleListener.saved(directory);
     this.port =
-        ConsoleUrl.saved(directory).isPresent()
+        Ports.keepsConsolePort(directory)
             ? Ports.forConsole(directory.resolve(Ports.CONSOLE_FILE))
             : Ports.forConsole();
   }
 
   String address() {
-    return "http://127.0.0.1:" + port + "/";
+    return listener.map(at -> "https://" + at.host()).orElse("http://127.0.0.1") + ":" + port + "/";
   }
 
   /**
@@ -88,6 +91,14 @@ final class ConsoleKeeper {
     ConsoleUrl.saved(directory)
         .ifPresent(
             url -> command.addAll(List.of("--public-url", url, "--trusted-proxies", "127.0.0.1")));
+    listener.ifPresent(
+        at ->
+            command.addAll(
+                List.of(
+                    "--listen",
+                    at.host(),
+                    "--certificate",
+                    at.certificateIn(directory).toString())));
     Path log = directory.resolve("console.log").toAbsolutePath();
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -57,6 +57,15 @@ public record ConsoleUrl(String origin, String path) {
 
   /** Browsers do not send a fragment, so the secret stays out of the logs of proxies. */
   public static String invitation(String url, String secret) {
-    return (url.isEmpty() || url.endsWith("/") ? url : url + "/") + "#join=" + secret;
+    return page(url) + "#join=" + secret;
+  }
+
+  /** As {@link #invitation}, for a login link. */
+  public static String login(String url, String secret) {
+    return page(url) + "#login=" + secret;
+  }
+
+  private static String page(String url) {
+    return url.isEmpty() || url.endsWith("/") ? url : url + "/";
   }
 }

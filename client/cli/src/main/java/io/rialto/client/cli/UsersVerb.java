@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
       UsersVerb.Add.class,
       UsersVerb.Change.class,
       UsersVerb.Password.class,
+      LoginLinkVerb.class,
       UsersVerb.Listing.class,
       UsersVerb.Log.class
     })
@@ -40,7 +41,7 @@ final class UsersVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing subcommand: add, change, password, list or log");
+        spec.commandLine(), "missing subcommand: add, change, password, link, list or log");
   }
 
   /** What {@code add} and {@code change} have in common. */

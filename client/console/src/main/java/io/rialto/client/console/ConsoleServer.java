@@ -6,6 +6,7 @@ import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.ClassCalls;
 import io.rialto.client.console.access.InvitationCalls;
 import io.rialto.client.console.access.KnownBrowsers;
+import io.rialto.client.console.access.SetupCall;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.api.Api;
@@ -250,6 +251,7 @@ public final class ConsoleServer implements AutoCloseable {
     calls.putAll(playground.all());
     calls.put("method", api.pageCall());
     calls.put("ranking-csv", new RankingCsvCall(visitors));
+    calls.put("setup", new SetupCall(visitors));
     calls.put("live", this::live);
     calls.put("account", new AccountPoll(visitors));
     calls.put("history", this::history);

@@ -137,6 +137,8 @@ final class ClusterUpVerb implements Callable<Integer> {
 
   @Mixin private ContestChoice contest;
 
+  @Mixin private ListenChoice listen;
+
   @Mixin private MachineChoice machine;
 
   @Mixin private RelocationChoice relocation;
@@ -184,6 +186,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       contest.check(hasSeedOrMachine);
       prices.checkIfComplete(programs, contest.isAsked(), seed != null);
       Optional<Relocation.Kind> stated = relocation.stated();
+      listen.choose(place(), contest.namesPublicUrl());
       checkBeforeWriting();
       Closeable lock = StartLock.take(Checkout.state(Checkout.root()), place());
       try (lock) {
@@ -191,6 +194,8 @@ final class ClusterUpVerb implements Callable<Integer> {
         Optional<Relocation> relocated = Relocation.of(place(), namedData());
         if (relocated.isPresent()) {
           relocated.get().adopt(stated, programs, progress);
+          // A copy has dropped what the original remembers.
+          listen.choose(place(), contest.namesPublicUrl());
         } else if (Files.exists(place().resolve(ClusterFile.NAME))) {
           relocation.refuseCopiedInPlace(place());
         }
@@ -200,6 +205,7 @@ final class ClusterUpVerb implements Callable<Integer> {
         ProcessCluster cluster = lay(programs, progress);
         KnownClusters.remember(cluster.directory());
         contest.begin(cluster, hasSeedOrMachine);
+        listen.begin(cluster);
         prices.applyTo(cluster, programs, simulator, progress);
         prepare(new HealthPorts(cluster.directory()));
         cluster.setNodeOptions(nodeOptions());
@@ -376,7 +382,8 @@ final class ClusterUpVerb implements Callable<Integer> {
         .addShutdownHook(new Thread(() -> stopUnless(settled, cluster), "undo-cluster-up"));
     try {
       // With authentication or a public URL, the console must find them set up.
-      boolean isPlain = cluster.file().tls() == null && !contest.hasPublicUrl(cluster);
+      boolean isPlain =
+          cluster.file().tls() == null && !contest.hasPublicUrl(cluster) && !listen.isUsed();
       prices.start(
           cluster,
           isPlain ? console::launch : () -> {},
@@ -402,6 +409,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       close(cluster);
     }
     contest.publish(cluster);
+    listen.publish(cluster, line -> ClusterChoice.say(spec.commandLine().getErr(), line));
     if (stored.isUnfinished()) {
       contest.finish(
           stored,

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ConsoleListener;
 import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.StoredCluster;
@@ -28,7 +29,8 @@ final class ContestChoice {
       names = "--contest",
       description =
           "Create the cluster for a trading contest: as --secure, with fair rules that suit the"
-              + " price source, and print an invitation. Later starts keep your settings.")
+              + " price source, and print an invitation. Later starts keep your settings. In"
+              + " storage format 10, each start prints a login link, except to a file or a journal.")
   private boolean isAsked;
 
   @Option(
@@ -43,6 +45,10 @@ final class ContestChoice {
 
   boolean isAsked() {
     return isAsked;
+  }
+
+  boolean namesPublicUrl() {
+    return publicUrl != null;
   }
 
   /** Before anything is written. */
@@ -146,7 +152,7 @@ final class ContestChoice {
               + end
               + ", shown only once:");
       out.println("  " + link(cluster).orElseThrow());
-      if (url.isEmpty()) {
+      if (url.isEmpty() && !ConsoleListener.isSaved(cluster.directory())) {
         out.println("Other devices need an HTTPS address before the #: see docs/start/contest.md");
       }
     } else if (new Contest(cluster.file()).exists()) {

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.ConsoleUrl;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.shape.SymbolRules;
@@ -78,6 +80,15 @@ record StartSummary(
     return all;
   }
 
+  private static Optional<OrganizerLogin> organizer(ProcessCluster cluster, Optional<Path> password)
+      throws IOException {
+    if (!new Contest(cluster.file()).exists() || !needsLogin(cluster)) {
+      return Optional.empty();
+    }
+    String url = ConsoleUrl.ofCluster(cluster.directory());
+    return Optional.of(OrganizerLogin.of(cluster.file(), password, url));
+  }
+
   void print(ProcessCluster cluster, Optional<Path> password)
       throws InterruptedException, IOException {
     PrintWriter out = line.getOut();
@@ -96,11 +107,13 @@ record StartSummary(
                         + actual.word()
                         + " symbols: see ./rialto cluster symbols --help"));
     Optional<String> page = console.awaitAddress();
+    Optional<OrganizerLogin> organizer = organizer(cluster, password);
     if (json) {
       ObjectNode object = ClusterReportText.json(report);
       object.put("directory", cluster.directory().toString());
       object.put("console", page.orElse(null));
       object.put("invitation", contest.link(cluster).orElse(null));
+      organizer.flatMap(OrganizerLogin::link).ifPresent(link -> object.put("loginLink", link));
       health(cluster).forEach(object.putObject("health")::put);
       out.println(new ObjectMapper().writeValueAsString(object));
     } else {
@@ -108,9 +121,17 @@ record StartSummary(
       health(cluster)
           .forEach(
               (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
-      out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
+      if (organizer.filter(OrganizerLogin::isPasswordChanged).isPresent()) {
+        out.println(
+            "Next: ./rialto login root --remember ("
+                + password.orElseThrow()
+                + " has only root's first password, which has changed)");
+      } else {
+        out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
+      }
       page.ifPresent(address -> out.println("Or in a browser: " + address));
       contest.print(cluster, out);
+      organizer.map(OrganizerLogin::text).ifPresent(out::println);
     }
     out.flush();
   }

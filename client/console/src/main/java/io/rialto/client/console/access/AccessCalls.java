@@ -16,9 +16,11 @@ import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.LogOutRequest;
+import io.rialto.proto.access.LoginLinksGrpc;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
+import io.rialto.proto.access.UseLoginLinkRequest;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.shape.SecretText;
@@ -84,6 +86,8 @@ public final class AccessCalls {
         this::join,
         "check-invitation",
         this::checkInvitation,
+        "use-link",
+        this::useLink,
         "password",
         this::setPassword);
   }
@@ -198,11 +202,29 @@ public final class AccessCalls {
                 .setPassword(password)
                 .setRemember(remember)
                 .build());
+    return loggedIn(reply, question.text("user"), remember);
+  }
+
+  /** A link's secret travels only in this request's body, so fetching its URL uses nothing up. */
+  private CompletableFuture<Answer> useLink(Question question) {
+    UseLoginLinkRequest request =
+        UseLoginLinkRequest.newBuilder()
+            .setSecret(SecretText.stripped(question.text("secret")))
+            .build();
+    return throttled(
+        question,
+        client -> {
+          LogInReply reply = client.access().call(LoginLinksGrpc.getUseLoginLinkMethod(), request);
+          return loggedIn(reply, reply.getUser(), true);
+        });
+  }
+
+  private Answer loggedIn(LogInReply reply, String user, boolean remember) {
     ObjectNode json = outcome(reply.getCode(), reply.getMessage());
     if (reply.getCode() != ResultCode.OK) {
       return Answer.of(json);
     }
-    json.put("device", browsers.issue(question.text("user"), System.currentTimeMillis()));
+    json.put("device", browsers.issue(user, System.currentTimeMillis()));
     long seconds = (reply.getEndMillis() - System.currentTimeMillis()) / MILLIS_PER_SECOND;
     return new Answer(json, reply.getToken(), remember ? Math.max(1, seconds) : -1);
   }

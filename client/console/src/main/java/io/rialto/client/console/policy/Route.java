@@ -28,7 +28,7 @@ public enum Route {
   WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
   HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
   LOG_IN(
-      "/call/log-in /call/sign-up /call/join /call/check-invitation /call/password /api/v1/login",
+      "/call/log-in /call/sign-up /call/join /call/check-invitation /call/use-link /call/password /api/v1/login",
       Caller.ANYBODY,
       CALL_BYTES_MAX,
       LOGINS_MAX,
@@ -88,7 +88,7 @@ public enum Route {
   MISSING_PRICES("/call/missing-prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),
   ACCOUNTS("/call/accounts", Caller.LOGIN, CALL_BYTES_MAX, 1, 1, 1),
   USERS(
-      "/call/users /call/put-user /call/reset-code /call/set-tier",
+      "/call/users /call/put-user /call/reset-code /call/set-tier /call/setup",
       Caller.ADMINISTRATOR,
       CALL_BYTES_MAX,
       8,

@@ -59,6 +59,10 @@ public final class PageFiles {
           "prices.js",
           "link.js",
           "log-in.js",
+          "login-link.js",
+          "own-login.js",
+          "setup.js",
+          "waits.js",
           "machines.js",
           "open-orders.js",
           "orders.js",
@@ -102,6 +106,7 @@ public final class PageFiles {
     put("/console.css", STYLE, "page/console.css");
     put("/contest.css", STYLE, "page/contest.css");
     put("/market.css", STYLE, "page/market.css");
+    put("/setup.css", STYLE, "page/setup.css");
     put("/trade.css", STYLE, "page/trade.css");
     put("/trade-layout.css", STYLE, "page/trade-layout.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");

@@ -1,10 +1,11 @@
 // Puts the page together: what is heard, and which part is shown.
 import { render } from "./lit-html.js";
 import { isCounting, onRefusal, open } from "./account.js";
-import { header } from "./header.js";
+import { header, title } from "./header.js";
 import { follow, learn } from "./link.js";
 import { learnWho, personInAddress, seesAllAccounts } from "./log-in.js";
 import { addressNotice } from "./misdirected.js";
+import { takeLoginLink } from "./login-link.js";
 import { change, state, whenChanged } from "./state.js";
 import { currentView } from "./tabs.js";
 
@@ -51,6 +52,7 @@ function lastPerson(named, isRecalled) {
 }
 
 function choose() {
+  takeLoginLink();
   const [view] = location.hash.slice(1).split("/");
   const person = lastPerson(personInAddress(), view === "market" && state.person === "");
   change({ view });
@@ -61,8 +63,7 @@ function show() {
   const current = currentView();
   render(header(current.view), top);
   render([addressNotice(), current.show()], main);
-  const [now] = state.frames.slice(-1);
-  document.title = `${now === undefined || now.verdict.level === "good" ? "" : "▲ "}Rialto`;
+  document.title = title();
 }
 
 const connect = () => follow("live", {}, heard, () => change({ isLive: false }));

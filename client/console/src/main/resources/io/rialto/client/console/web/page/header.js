@@ -1,6 +1,6 @@
 // The header of every tab: navigation, price source, connection, user menu and banners.
 import { html } from "./lit-html.js";
-import { halts } from "./calls.js";
+import { halts, rules } from "./calls.js";
 import { repeat } from "./directives/repeat.js";
 import { HOME, place } from "./link.js";
 import { logOut } from "./log-in.js";
@@ -12,13 +12,24 @@ import { droppedStocks } from "./warnings.js";
 const COLOURS = 6;
 const HALTS_NAMED_MAX = 3;
 
+const contestName = () => rules()?.contestName ?? "";
+
+const isTrader = () => state.who?.role === "trader";
+
+/** Of the browser's tab. It warns a trader only of what the page has a banner for. */
+export function title() {
+  const level = state.frames.at(-1)?.verdict.level ?? "good";
+  const warns = isTrader() ? level === "trouble" || priceOutage() !== "" : level !== "good";
+  return `${warns ? "▲ " : ""}${contestName() || "Rialto"}`;
+}
+
 /** @param {string} current the view that is shown */
 export function header(current) {
   const { about, who, frames } = state;
   const colour = [...about.environment].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
   return html`
     <div class="bar">
-      <h1>Rialto</h1>
+      <h1 class=${contestName() && "named"}>${contestName() || "Rialto"}</h1>
       ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}
       <nav aria-label="Tabs">
         ${repeat(tabs(), ({ view }) => view, ({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
@@ -59,7 +70,9 @@ function valuations() {
 function priceOutage() {
   const now = state.frames.at(-1);
   const cause = now?.prices?.outageText ?? "";
-  return now?.prices?.uncheckedText || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
+  // The budget is for staff to raise. A trader reads beside each order how long it waits.
+  const isForStaff = isTrader() && now?.prices?.uncheckedReason === "BUDGET";
+  return (!isForStaff && now?.prices?.uncheckedText) || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
 }
 
 function outage() {

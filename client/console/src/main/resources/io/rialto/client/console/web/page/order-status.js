@@ -9,6 +9,7 @@ import { haltOf } from "./prices.js";
 import { DAY_MILLIS, OLD_PRICE_MILLIS, moment, period } from "./profit.js";
 import { state } from "./state.js";
 import { quoteOf } from "./stocks.js";
+import { ORDINARY_WAIT_MILLIS, fillEstimate } from "./waits.js";
 
 /** @typedef {import("./portfolio.js").Order} Order */
 
@@ -20,18 +21,25 @@ const OVERDUE_MILLIS = 90_000;
 /** As the state machine allows. */
 const SOURCE_AHEAD_MILLIS_MAX = 5_000;
 
-/** @param {string} symbol @returns {string} why the leader gets no price for it; empty if it does */
-function refreshFault(symbol) {
+/** @param {string} symbol @returns why the leader gets no price for it; undefined if it does */
+function missingPrice(symbol) {
   const user = state.person;
-  /** @type {{ symbol: string, text: string }[]} */
+  /** @type {{ symbol: string, reason: string, text: string, since: number }[]} */
   const missing = polled(`missing ${user}`, MISSING_MILLIS, () => ask("missing-prices", { user })).value?.missing ?? [];
-  return missing.find((each) => each.symbol === symbol)?.text ?? "";
+  return missing.find((each) => each.symbol === symbol);
+}
+
+/** Whether it only waits for its turn in the price budget, and not for long yet. @param {string} symbol */
+function waitsItsTurn(symbol) {
+  const missing = missingPrice(symbol);
+  return missing?.reason === "BUDGET" && logTime() - missing.since < ORDINARY_WAIT_MILLIS;
 }
 
 /** @param {string} symbol @param {Order} [order] @returns {string} empty if a new price could fill it */
 function obstacle(symbol, order) {
   if (haltOf(symbol)) return "Trading is halted";
-  const fault = refreshFault(symbol);
+  if (waitsItsTurn(symbol)) return "";
+  const fault = missingPrice(symbol)?.text;
   if (fault) return `Not checked: ${fault}`;
   const quote = quoteOf(symbol);
   if (!quote) return "";
@@ -62,7 +70,10 @@ export function orderStatus(symbol, order) {
     const firm = isFirm ? `. A market order is firm: a price up to ${moment(order.fillsUntilMillis)} still fills it` : "";
     text = `${pendingEnd(order)} pending, ends by ${moment(latest)}${firm}${trouble && `. ${trouble}`}`;
   } else if (!trouble && order?.nextPrice && (quote?.time ?? 0) <= Number(order.createdMillis)) {
-    text = "Waiting for the next price";
+    const [waited, delay] = [logTime() - Number(order.createdMillis), quote ? quote.fetchedAt - quote.time : 0];
+    const isOpen = delay < OLD_PRICE_MILLIS;
+    const estimate = order.type === "market" && isOpen ? fillEstimate(waited, delay, Number(rules()?.priceIntervalMillis), waitsItsTurn(symbol)) : "";
+    text = `Waiting for the next price${estimate && `: ${estimate}`}`;
   }
   const checked = quote ? `checked ${period(logTime() - quote.fetchedAt)} ago at ${money(quote.price)}` : "never checked";
   return html`<span class=${trouble ? "old" : ""}>${text}</span> <small>${checked}</small>`;

@@ -3,6 +3,7 @@ import { html } from "./lit-html.js";
 import { words } from "./commands.js";
 import { Refused, ask } from "./link.js";
 import { change, state } from "./state.js";
+import { lookupWait } from "./waits.js";
 
 /** @typedef {import("./state.js").Answer} Answer */
 
@@ -45,11 +46,14 @@ export function outcomes(list, hidesSuccess = false) {
   return html`<div aria-live="polite">${[...origins].map((origin) => outcome(origin, hidesSuccess))}</div>`;
 }
 
+/** @param {import("./state.js").Sent} sent */
+const awaited = ({ order, begun }) => (order.command === "QUOTE" ? lookupWait(order.symbol, Date.now() - begun) : "Sending…");
+
 /** What became of the latest command from a part of the page. @param {string} origin */
 export function outcome(origin, hidesSuccess = false) {
   const sent = latest(origin);
   let text = "";
-  if (sent && !(hidesSuccess && sent.answer?.kind === "done" && !sent.answer.warning)) text = sent.answer ? words(sent.answer) : sent.trouble || "Sending…";
+  if (sent && !(hidesSuccess && sent.answer?.kind === "done" && !sent.answer.warning)) text = sent.answer ? words(sent.answer) : sent.trouble || awaited(sent);
   return html`<p class="outcome ${sent?.answer?.kind ?? "waits"}" role="status">${text}</p>`;
 }
 
@@ -77,8 +81,9 @@ export async function deliver(order, origin, id, attempt) {
   let wasLost = false;
   const own = state.sent.filter((each) => each.origin === origin && each.id !== id).slice(0, SHOWN - 1);
   const others = state.sent.filter((each) => each.origin !== origin);
-  change({ sent: [{ id, order, origin, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
+  change({ sent: [{ id, order, origin, begun, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
   while (Date.now() - begun < KNOWN_MILLIS) {
+    let trouble = "The cluster cannot do this now. Trying again.";
     try {
       const answer = await attempt();
       const isSettled = answer.kind === "done" || (answer.kind === "rejected" && !(wasLost && answer.name === "NOT_LOGGED_IN"));
@@ -88,6 +93,7 @@ export async function deliver(order, origin, id, attempt) {
         return answer;
       }
       wasLost ||= answer.kind === "unknown";
+      if (order.command === "QUOTE") trouble = `Waiting for the price of ${order.symbol}: ${answer.message.replace(/^[A-Z_]+: /u, "")}.`;
     } catch (failure) {
       if (failure instanceof Refused) {
         note(id, { trouble: failure.message, isOver: true });
@@ -95,7 +101,7 @@ export async function deliver(order, origin, id, attempt) {
       }
       wasLost = true;
     }
-    note(id, { trouble: wasLost ? "No reply yet. Asking what became of it." : "The cluster cannot do this now. Trying again." });
+    note(id, { trouble: wasLost ? "No reply yet. Asking what became of it." : trouble });
     await pause(AGAIN_MILLIS);
   }
   note(id, { trouble: "It is not known what became of it: the account shows it once the nodes answer.", isOver: true });

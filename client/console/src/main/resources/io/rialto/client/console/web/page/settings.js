@@ -53,7 +53,7 @@ const PERCENT = {
 };
 
 /** In the browser's time zone; empty for none. @type {Format} */
-const MOMENT = {
+export const MOMENT = {
   type: "datetime-local",
   isRequired: false,
   write: (value) => (Number(value) > 0 ? when(Number(value)).replace(" ", "T") : ""),

@@ -49,7 +49,7 @@
  *   needed: string | number | null, available: string | number | null, user: string | null,
  *   text?: string, warning?: string, reply?: any, quoteTime?: number | null }} Answer
  * @typedef {{ id: string, order: Record<string, string>, answer: Answer | null, trouble: string, isOver: boolean,
- *   origin: string, event: string[][] | null }} Sent
+ *   origin: string, begun: number, event: string[][] | null }} Sent
  */
 
 /** @type {Ticket} */

@@ -7,10 +7,12 @@ import { cluster } from "./cluster.js";
 import { hasCompanies } from "./companies.js";
 import { hasClosed, isContest } from "./contest.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
+import { hasLoginLink, loginLink } from "./login-link.js";
 import { market } from "./market.js";
 import { loggedInAlready } from "./misdirected.js";
 import { ranking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
+import { needsSetup, offersSetup, setupTab } from "./setup.js";
 import { seesRanking } from "./standings.js";
 import { isAdministrator, isOperator, state } from "./state.js";
 import { hasClassList } from "./students.js";
@@ -37,6 +39,7 @@ export const tabs = () =>
     { view: "market", name: "Market", show: market, isOffered: !hasClosed() && hasCompanies() },
     { view: "ranking", name: "Ranking", show: ranking, isOffered: seesRanking() },
     { view: "class", name: "Class", show: classTab, isOffered: hasClassList() },
+    { view: "setup", name: "Set up", show: setupTab, isOffered: offersSetup() },
     { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
     { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
     { view: "cluster", name: "Cluster", show: cluster, isOffered: !awaitsPhase() && !(isTrader() && isContest()) },
@@ -46,6 +49,7 @@ export const tabs = () =>
 /** @returns {View} the tab in the address if it is offered, else the visitor's first page */
 export function currentView() {
   const { who, view } = state;
+  if (hasLoginLink()) return { view: "", show: loginLink };
   if (view === "cluster") return { view, show: cluster };
   if (awaitsPhase()) return CONNECTING;
   const asked = tabs().find((tab) => tab.view === view);
@@ -56,6 +60,8 @@ export function currentView() {
   if (view === "market" && !hasClosed()) return { view, show: market };
   if (who?.isClosed && view === "password") return { view, show: changePassword };
   if (isTrader()) return hasClosed() && seesRanking() ? { view: "ranking", show: ranking } : accountTab();
+  if (needsSetup() === null && state.frames.at(-1)?.verdict.level !== "trouble") return CONNECTING;
+  if (needsSetup()) return { view: "setup", show: setupTab };
   if (isAdministrator() && isContest()) return { view: "ranking", show: ranking };
   const isUndecided = who === null || (who.isClosed && isAdministrator() && awaitsRules());
   // While no node can identify the visitor, the cluster page says why.

@@ -1,0 +1,61 @@
+package io.rialto.client.cli;
+
+import io.grpc.Status;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.proto.access.CreateLoginLinkRequest;
+import io.rialto.proto.access.LoginLinkReply;
+import io.rialto.proto.access.LoginLinksGrpc;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code users link}. */
+@Command(
+    name = "link",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description =
+        "Prints a link that logs a browser in to the console as you. It works once, within 15"
+            + " minutes, and replaces your earlier link. Needs storage format 10.")
+final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "Where browsers reach the console (default: the console of cluster up).")
+  private String url;
+
+  @Override
+  public Integer call() {
+    return run(this::create);
+  }
+
+  private int create(AccessClient client, Console console) throws IOException {
+    if (KeptOutput.isJournal()) {
+      throw new IOException("a login link is not written to the journal: run this in a terminal");
+    }
+    String address = address();
+    LoginLinkReply reply =
+        client.call(
+            LoginLinksGrpc.getCreateLoginLinkMethod(), CreateLoginLinkRequest.getDefaultInstance());
+    if (reply.getCode() == ResultCode.OK && address.isEmpty()) {
+      console.complain("users link: put the console's address before the #");
+    }
+    // Nodes of 0.4.0 do not know the call.
+    String message =
+        reply.getMessage().contains(Status.Code.UNIMPLEMENTED.name())
+            ? "a login link needs storage format 10, which these nodes do not have"
+            : reply.getMessage();
+    return tell(console, reply.getCode(), message, ConsoleUrl.login(address, reply.getSecret()));
+  }
+
+  private String address() throws IOException {
+    if (url == null) {
+      return consoleUrl();
+    }
+    ConsoleUrl given = ConsoleUrl.of("--url", url);
+    return given.origin() + given.path();
+  }
+}
