@@ -424,8 +424,11 @@ public final class Limits {
    */
   public static final int TRIGGER_REFRESH_SPREAD_MILLIS = 3_000;
 
-  /** A shorter wait for the price budget is not reported as unchecked orders. */
+  /** A shorter wait for the price budget is not shown beside an order. */
   public static final int BUDGET_WAIT_REPORTED_MILLIS = 10_000;
+
+  /** A shorter one raises no alarm: a class that orders all at once waits a minute or two. */
+  public static final int BUDGET_WAIT_ALARM_MILLIS = 180_000;
 
   /** How many slots ahead scheduled fetches are booked. */
   public static final int TIMETABLE_SLOTS_MAX = 131_072;

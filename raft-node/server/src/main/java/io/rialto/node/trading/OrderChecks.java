@@ -23,7 +23,16 @@ final class OrderChecks {
           PriceProblems.NO_SOURCE_TIME,
           PriceProblems.SOURCE_TIME_AHEAD);
 
-  private record Failure(String reason, long sinceMillis, boolean isFinal, boolean isReported) {}
+  /** Who is told of a failure. */
+  private enum Notice {
+    NOBODY,
+    /** It is shown beside the order. */
+    OWNER,
+    /** It is in the cluster's status too. */
+    EVERYBODY
+  }
+
+  private record Failure(String reason, long sinceMillis, boolean isFinal, Notice notice) {}
 
   private final Map<String, Failure> failures = new TreeMap<>();
   private Set<String> armed = Set.of();
@@ -55,7 +64,8 @@ final class OrderChecks {
     if (unusableReason.isEmpty()) {
       failures.remove(symbol);
     } else if (isArmed(symbol)) {
-      failures.put(symbol, new Failure(unusableReason, since(symbol, now), false, true));
+      failures.put(
+          symbol, new Failure(unusableReason, since(symbol, now), false, Notice.EVERYBODY));
     }
   }
 
@@ -63,17 +73,29 @@ final class OrderChecks {
     // At a full desk, symbols take turns.
     if (isArmed(symbol) && failure.reason() != QuoteUnavailableException.Reason.DESK_FULL) {
       long since = since(symbol, now);
-      boolean isBrief =
+      Notice notice =
           failure.problem().equals(PriceProblems.BUDGET)
-              && now + failure.pauseMillis() - since < Limits.BUDGET_WAIT_REPORTED_MILLIS;
-      failures.put(symbol, new Failure(failure.problem(), since, isFinal(failure), !isBrief));
+              ? ofBudgetWait(now + failure.pauseMillis() - since)
+              : Notice.EVERYBODY;
+      failures.put(symbol, new Failure(failure.problem(), since, isFinal(failure), notice));
     }
   }
 
-  /** Its next fetch is long overdue. */
+  private static Notice ofBudgetWait(long waitMillis) {
+    if (waitMillis >= Limits.BUDGET_WAIT_ALARM_MILLIS) {
+      return Notice.EVERYBODY;
+    }
+    return waitMillis >= Limits.BUDGET_WAIT_REPORTED_MILLIS ? Notice.OWNER : Notice.NOBODY;
+  }
+
+  /** Its next fetch is more than a minute overdue. To be repeated for as long as that lasts. */
   synchronized void waitsForBudget(String symbol, long now) {
-    if (isArmed(symbol)) {
-      failures.putIfAbsent(symbol, new Failure(PriceProblems.BUDGET, now, false, true));
+    Failure earlier = failures.get(symbol);
+    if (isArmed(symbol) && (earlier == null || earlier.notice() != Notice.EVERYBODY)) {
+      long since = since(symbol, now);
+      Notice notice =
+          now - since < Limits.BUDGET_WAIT_ALARM_MILLIS ? Notice.OWNER : Notice.EVERYBODY;
+      failures.put(symbol, new Failure(PriceProblems.BUDGET, since, false, notice));
     }
   }
 
@@ -85,7 +107,7 @@ final class OrderChecks {
   /** By symbol. */
   synchronized List<MissingPrice> missing() {
     return failures.entrySet().stream()
-        .filter(entry -> entry.getValue().isReported())
+        .filter(entry -> entry.getValue().notice() != Notice.NOBODY)
         .map(
             entry ->
                 MissingPrice.newBuilder()
@@ -96,7 +118,7 @@ final class OrderChecks {
         .toList();
   }
 
-  /** Adds the unchecked symbols to what is known of the proxy. */
+  /** Adds the unchecked symbols to what is known of the proxy. An ordinary wait is none. */
   synchronized void describe(PriceHealth.Builder health) {
     if (!armed.isEmpty() && (health.getProxySilent() || health.getHttpSource().getKeyRejected())) {
       health
@@ -105,12 +127,11 @@ final class OrderChecks {
               health.getProxySilent() ? PriceProblems.PROXY_DOWN : PriceProblems.KEY_REJECTED);
       return;
     }
+    List<Failure> serious =
+        failures.values().stream().filter(failure -> failure.notice() == Notice.EVERYBODY).toList();
     List<String> reasons =
-        failures.values().stream()
-            .filter(failure -> failure.isReported() && !failure.isFinal())
-            .map(Failure::reason)
-            .toList();
-    boolean allFail = failures.size() == armed.size();
+        serious.stream().filter(failure -> !failure.isFinal()).map(Failure::reason).toList();
+    boolean allFail = serious.size() == armed.size();
     health.setUncheckedSymbols(reasons.size());
     reasons.stream()
         .filter(reason -> !OF_ONE_SYMBOL.contains(reason))
