@@ -40,6 +40,7 @@ final class Accounts {
   private final Rows rows;
   private final UserSlots slots;
   private final Settings settings;
+  private final UserRows.HoldingObserver holders;
   private final int cachedMax;
 
   /** Those that were used last stand last. */
@@ -64,10 +65,17 @@ final class Accounts {
   /** Where one account after the other is written. */
   private final RowEncoder row = new RowEncoder();
 
-  Accounts(Rows rows, UserSlots slots, Settings settings, int cachedMax, long packedBytesMax) {
+  Accounts(
+      Rows rows,
+      UserSlots slots,
+      Settings settings,
+      UserRows.HoldingObserver holders,
+      int cachedMax,
+      long packedBytesMax) {
     this.settings = settings;
     this.rows = rows;
     this.slots = slots;
+    this.holders = holders;
     this.cachedMax = cachedMax;
     packed = new PackedAccounts(packedBytesMax);
     largeRowsLeft = packedBytesMax / PACKED_BYTES_PER_LARGE_ROW;
@@ -197,7 +205,7 @@ final class Accounts {
   }
 
   private UserRows rowsOf(String user) {
-    return new UserRows(user, rows, rows);
+    return new UserRows(user, rows, rows, holders);
   }
 
   private void touch(Account account) {

@@ -244,9 +244,15 @@ final class Actions {
         .setCappedHoldings(job.action.getCappedHoldings() + (cents < conversion.cents() ? 1 : 0));
   }
 
-  /** The counts would tell a trader about other accounts. */
+  /** The counts and the warning would tell a trader about other accounts. */
   private static Action asBegun(Job job) {
-    return job.action.clone().clearHoldings().clearOrders().clearCappedHoldings().build();
+    return job.action
+        .clone()
+        .clearHoldings()
+        .clearOrders()
+        .clearCappedHoldings()
+        .clearBoughtAfterMove()
+        .build();
   }
 
   private static List<String> symbolsOf(Account account) {

@@ -27,6 +27,7 @@ public final class CallRules {
           new GetRules(),
           new ResetAccount(),
           new SplitSymbol(),
+          new GetSplitWarning(),
           new SettleSymbol(),
           new HaltSymbol(),
           new ResumeSymbol(),

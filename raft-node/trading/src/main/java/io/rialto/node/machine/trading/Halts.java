@@ -12,6 +12,7 @@ import io.rialto.proto.shape.SymbolSpelling;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Halts and resumes symbols, and decides what each new quote may fill
@@ -26,20 +27,26 @@ final class Halts {
   private final Rows rows;
   private final Settings settings;
   private final Listings listings;
+  private final Holders holders;
 
-  /** False only while the table is empty, so that the default rules pay for no lookup. */
+  /** Whether a stock has an order, a trigger or a pending buy. */
+  private final Predicate<String> isOrdered;
+
+  /** False only while there is no halt or listing, so that the default rules pay for no lookup. */
   private boolean hasRows;
 
   private int byMove;
 
-  Halts(Rows rows, Settings settings) {
+  Halts(Rows rows, Settings settings, Holders holders, Predicate<String> isOrdered) {
+    this.holders = holders;
+    this.isOrdered = isOrdered;
     this.rows = rows;
     this.settings = settings;
     listings = new Listings(rows);
     rows.scan(
         Table.LISTINGS,
         new byte[0],
-        null,
+        new byte[] {Listings.HOLDERS},
         (key, row) -> {
           hasRows = true;
           return false;
@@ -121,11 +128,18 @@ final class Halts {
       store(halt.build());
     } else if (!halt.getReason().equals(DELISTED)
         && listing.isMove(quote.priceCents(), settings.rules().getHaltOnMovePercent())) {
-      announce(
-          halt.setReason(MOVE).setFromPriceCents(listing.reference().cents()).build(),
-          number,
-          trail);
+      long fromCents = listing.reference().cents();
+      if (halt.getReason().isEmpty() && hasNothingToProtect(quote.symbol())) {
+        holders.movedUnhalted(
+            quote.symbol(), trail.moment().logTimeMillis(), fromCents, quote.priceCents());
+      } else {
+        announce(halt.setReason(MOVE).setFromPriceCents(fromCents).build(), number, trail);
+      }
     }
+  }
+
+  private boolean hasNothingToProtect(String symbol) {
+    return !holders.mayBeHeld(symbol) && !isOrdered.test(symbol);
   }
 
   /** An administrator halts a symbol. */
@@ -160,6 +174,7 @@ final class Halts {
    */
   void beginAction(Action action, String ratio, long expectedCents, Invocation call) {
     String symbol = action.getSymbol();
+    holders.forgetMove(symbol);
     call.parts()
         .closings()
         .pricing(call.trail())
@@ -197,7 +212,7 @@ final class Halts {
     rows.scan(
         Table.LISTINGS,
         new byte[] {Listings.PRICES},
-        null,
+        new byte[] {Listings.HOLDERS},
         (key, row) -> {
           Listing listing = Listing.decode(row);
           if (listing.cutMillis() > moment.logTimeMillis()) {

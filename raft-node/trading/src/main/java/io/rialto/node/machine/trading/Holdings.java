@@ -64,6 +64,9 @@ final class Holdings extends CountedRows<SymbolMap<Holding>> {
       rows.sink().put(Table.HOLDINGS, key, holding.encode());
     }
     shares += holding.total() - (before == null ? 0 : before.total());
+    if (holding.isEmpty() != (before == null || before.isEmpty())) {
+      rows.observer().changed(key, symbol, holding.isEmpty() ? -1 : 1);
+    }
   }
 
   @Override

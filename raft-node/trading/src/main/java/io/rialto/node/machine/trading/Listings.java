@@ -16,6 +16,11 @@ record Listings(StateReader state) {
   static final byte HALTS = 1;
   static final byte PRICES = 2;
 
+  /** The rows of {@link Holders}. */
+  static final byte HOLDERS = 3;
+
+  static final byte HOLDERS_WALK = 4;
+
   static byte[] key(int kind, String symbol) {
     return new RowEncoder().byte1(kind).rawText(SymbolSpelling.canonical(symbol)).toBytes();
   }

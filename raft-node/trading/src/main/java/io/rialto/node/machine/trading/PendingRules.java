@@ -11,13 +11,20 @@ final class PendingRules {
   private final Accounts accounts;
   private final QuoteBoard quotes;
   private final ExpiryQueue expiries;
+  private final PendingBuys buys;
   private final Settings settings;
 
-  PendingRules(Accounts accounts, QuoteBoard quotes, ExpiryQueue expiries, Settings settings) {
+  PendingRules(
+      Accounts accounts,
+      QuoteBoard quotes,
+      ExpiryQueue expiries,
+      PendingBuys buys,
+      Settings settings) {
     this.settings = settings;
     this.accounts = accounts;
     this.quotes = quotes;
     this.expiries = expiries;
+    this.buys = buys;
   }
 
   Answer buy(Account account, Execution execution) {
@@ -81,6 +88,7 @@ final class PendingRules {
             account.nextOrderId());
     account.hold(order);
     expiries.add(order.expiry(account.user()));
+    buys.count(order, 1);
     return Figures.begun(order);
   }
 
@@ -117,6 +125,7 @@ final class PendingRules {
         .filled(execution.number(), order.side(), account, order.symbol(), order.shares());
     account.commit(order);
     expiries.remove(order.expiry(account.user()));
+    buys.count(order, -1);
   }
 
   Answer cancel(Account account, Side side, long id) {
@@ -126,6 +135,7 @@ final class PendingRules {
     }
     account.release(order);
     expiries.remove(order.expiry(account.user()));
+    buys.count(order, -1);
     return Figures.ended(order);
   }
 
@@ -174,6 +184,7 @@ final class PendingRules {
   void expire(Account account, PendingOrder order, Trail trail) {
     account.release(order);
     expiries.remove(order.expiry(account.user()));
+    buys.count(order, -1);
     trail.system(
         order.number(), order.side().orderKind(), account, order.symbol(), order.amountCents());
   }

@@ -71,12 +71,13 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
     // Without a halt, nothing tells whether the latest price is of an old share or a new one.
     long knownCents =
         request.getPriceCents() > 0 ? request.getPriceCents() : halt.getToPriceCents();
-    Action terms =
-        terms(request).setCashPriceCents(knownCents > 0 ? knownCents : expectedCents).build();
+    Action.Builder terms =
+        terms(request).setCashPriceCents(knownCents > 0 ? knownCents : expectedCents);
+    Holders.boughtAfterMove(call.parts().state(), symbol).ifPresent(terms::setBoughtAfterMove);
     Answer answer =
         call.parts()
             .actions()
-            .begin(terms, verdict(request, halt, listing, expectedCents, call), call);
+            .begin(terms.build(), verdict(request, halt, listing, expectedCents, call), call);
     if (!answer.isRejected()) {
       halts.beginAction(ReceiptFolder.actionIn(answer), ratio(request), expectedCents, call);
     }

@@ -23,6 +23,7 @@ public final class TradingMachine implements Machine {
   private final Numbering numbering;
   private final UserSlots slots;
   private final Accounts accounts;
+  private final Holders holders;
   private final TriggerBook triggers;
   private final QuoteBoard quotes;
   private final SymbolSetting symbols;
@@ -40,16 +41,23 @@ public final class TradingMachine implements Machine {
     this.rows = rows;
     this.numbering = numbering;
     Settings settings = new Settings(rows);
-    Halts halts = new Halts(rows, settings);
+    holders = new Holders(rows, settings, limits.settledPerEntryMax());
+    triggers = new TriggerBook(rows);
+    PendingBuys buys = new PendingBuys(rows);
+    Halts halts = new Halts(rows, settings, holders, symbol -> buys.has(symbol) || isArmed(symbol));
     slots = new UserSlots(rows);
     accounts =
         new Accounts(
-            rows, slots, settings, limits.cachedAccountsMax(), limits.packedAccountsBytesMax());
-    triggers = new TriggerBook(rows);
+            rows,
+            slots,
+            settings,
+            holders,
+            limits.cachedAccountsMax(),
+            limits.packedAccountsBytesMax());
     quotes = new QuoteBoard(rows, halts);
     symbols = new SymbolSetting(rows);
     expiries = new ExpiryQueue(rows);
-    PendingRules pending = new PendingRules(accounts, quotes, expiries, settings);
+    PendingRules pending = new PendingRules(accounts, quotes, expiries, buys, settings);
     StandingRules standing = new StandingRules(quotes, triggers, symbols, settings);
 
     Receipts receipts = new Receipts(rows, settings);
@@ -110,6 +118,7 @@ public final class TradingMachine implements Machine {
       parts.receipts().beginEntry(step.moment(), lineage.current().id());
     }
     slots.goOn();
+    holders.beginEntry();
     quotes.beginEntry();
     settlement.beginEntry(trail, parts.actions(), parts.closings());
   }

@@ -13,7 +13,18 @@ import io.rialto.node.machine.rows.Table;
  * @param reader where they are read
  * @param sink where changed ones go
  */
-record UserRows(String user, StateReader reader, RowSink sink) {
+record UserRows(String user, StateReader reader, RowSink sink, HoldingObserver observer) {
+
+  /** Is told of each holding that comes or goes. */
+  @FunctionalInterface
+  interface HoldingObserver {
+    /** With the key of its row, and 1 or -1. */
+    void changed(byte[] key, String symbol, int holdings);
+  }
+
+  UserRows(String user, StateReader reader, RowSink sink) {
+    this(user, reader, sink, (key, symbol, holdings) -> {});
+  }
 
   /** Sees one row. */
   @FunctionalInterface

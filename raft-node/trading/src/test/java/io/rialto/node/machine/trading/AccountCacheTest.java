@@ -24,7 +24,13 @@ class AccountCacheTest {
 
   private final Rows rows = new Rows(new InMemoryState());
   private final Accounts accounts =
-      new Accounts(rows, new UserSlots(rows), new Settings(rows), USERS.size(), BYTES_MAX);
+      new Accounts(
+          rows,
+          new UserSlots(rows),
+          new Settings(rows),
+          (key, symbol, holdings) -> {},
+          USERS.size(),
+          BYTES_MAX);
   private final Trail trail =
       new Trail(new Step(new Moment(1, 1, 1, "n1"), 1, new AuditBlock.Writer()), feature -> true);
 

@@ -12,7 +12,13 @@ import org.junit.jupiter.api.Test;
 class AccountsTest {
   private final Rows rows = new Rows(new InMemoryState());
   private final Accounts accounts =
-      new Accounts(rows, new UserSlots(rows), new Settings(rows), 0, PackedAccounts.CHUNK_BYTES);
+      new Accounts(
+          rows,
+          new UserSlots(rows),
+          new Settings(rows),
+          (key, symbol, holdings) -> {},
+          0,
+          PackedAccounts.CHUNK_BYTES);
   private long index;
 
   @Test
