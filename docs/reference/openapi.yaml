@@ -1448,7 +1448,8 @@ components:
         `cappedHoldings` those that were not paid in full because of the cap on balances.
       type: object
       required: &actionRequired
-        [id, clientId, type, user, symbol, newShares, oldShares, price, status, reason, createdAt, endedAt, cashPrice, holdings, orders, cappedHoldings]
+        [id, clientId, type, user, symbol, newShares, oldShares, price, status, reason, createdAt, endedAt, cashPrice, holdings, orders, cappedHoldings,
+          boughtAfterMove]
       properties: &actionFields
         id: {type: string}
         clientId: {$ref: "#/components/schemas/ClientId"}
@@ -1466,6 +1467,15 @@ components:
         holdings: {$ref: "#/components/schemas/Count"}
         orders: {$ref: "#/components/schemas/Count"}
         cappedHoldings: {$ref: "#/components/schemas/Count"}
+        boughtAfterMove:
+          description: Warns that somebody bought after this price move, which halted nothing. Null unless that concerns a split.
+          type: object
+          nullable: true
+          required: [time, fromPrice, toPrice]
+          properties:
+            time: {$ref: "#/components/schemas/Count"}
+            fromPrice: {$ref: "#/components/schemas/Money"}
+            toPrice: {$ref: "#/components/schemas/Money"}
     ActionOrNull:
       type: object
       nullable: true

@@ -100,6 +100,11 @@ public final class AuditReplay {
     formatEightMillis = millis;
   }
 
+  /** Storage format 10 begins at some time after this log time. */
+  public void formatTenAfter(long millis) {
+    group.halts().formatTenEarliestMillis = millis;
+  }
+
   /** The log time of the next event but a quote. No quote before it is of a later entry. */
   public void nextEventAt(long millis) {
     nextEventMillis = millis;

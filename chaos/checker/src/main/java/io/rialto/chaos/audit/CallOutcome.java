@@ -90,10 +90,15 @@ record CallOutcome(
     return bytes.equals(body == null ? ByteString.EMPTY : body.toByteString());
   }
 
-  /** The log shows neither an action's id at its call, nor when each one ends. */
+  /** The log shows neither an action's id at its call, nor its warning, nor when each one ends. */
   private static Action asBegun(Action shown) {
     Action.Builder action =
-        shown.toBuilder().clearId().clearHoldings().clearOrders().clearCappedHoldings();
+        shown.toBuilder()
+            .clearId()
+            .clearHoldings()
+            .clearOrders()
+            .clearCappedHoldings()
+            .clearBoughtAfterMove();
     return (shown.getStatus().equals("completed")
             ? action.setStatus("running").clearEndedMillis()
             : action)

@@ -128,6 +128,17 @@ public final class ReplayedAccount {
     return held == null ? 0 : held.outside + held.reserved;
   }
 
+  /** Whether it has shares, an order, a trigger or a pending buy in any spelling of a stock. */
+  boolean hasStakeIn(String stock) {
+    return Stream.of(
+            heldSymbols(),
+            openOrders.stream().map(order -> order.symbol),
+            buyTriggers.values().stream().filter(ReplayedTrigger::armed).map(each -> each.symbol),
+            pendingBuys.stream().map(ReplayedOrder::symbol))
+        .flatMap(symbols -> symbols)
+        .anyMatch(symbol -> SymbolSpelling.canonical(symbol).equals(stock));
+  }
+
   /** The symbol of each amount, pending order and order. */
   Stream<String> claims() {
     return Stream.of(

@@ -59,6 +59,17 @@ final class ReplayedHalts {
   /** A halt by the last quote, whose log time only its own record shows; else null. */
   private Halt.Builder untimed;
 
+  private record Move(AuditEvent.QuoteServer quote, long fromCents) {}
+
+  /**
+   * The last quote's move if nobody has a stake in its stock; else null. The log does not show
+   * whether the cluster knows that yet, so a halt may follow or not.
+   */
+  private Move unheld;
+
+  /** Storage format 10 began after this log time, if at all. */
+  long formatTenEarliestMillis = Long.MAX_VALUE;
+
   ReplayedHalts(EventsDue expected, ReplayedEffects effects, ReplayedQuotes quotes) {
     this.expected = expected;
     this.effects = effects;
@@ -132,6 +143,7 @@ final class ReplayedHalts {
   }
 
   Screened take(AuditEvent.QuoteServer quote, long logTimeBeforeMillis) {
+    unheld = null;
     String symbol = effects.settings.stock(quote.symbol());
     if (isOutdated(symbol, quote)) {
       Stock stock = stock(symbol);
@@ -186,17 +198,36 @@ final class ReplayedHalts {
     if (reason.equals("move")) {
       begun(quote.symbol(), 0).setToPriceCents(quote.priceCents());
     } else if (isMove(quote, fromCents) && !reason.equals("delisted")) {
-      untimed =
-          begun(quote.symbol(), 0)
-              .setReason("move")
-              .setFromPriceCents(fromCents)
-              .setToPriceCents(quote.priceCents());
-      expected.expectChange("", quote.number(), ChangeText.of("halt", untimed.build()));
+      if (reason.isEmpty() && mayBeSpared(quote)) {
+        unheld = new Move(quote, fromCents);
+      } else {
+        haltFor(quote, fromCents);
+      }
     }
+  }
+
+  private boolean mayBeSpared(AuditEvent.QuoteServer quote) {
+    String stock = SymbolSpelling.canonical(quote.symbol());
+    return quote.timestampMillis() + ReplayedQuotes.VALID_MILLIS >= formatTenEarliestMillis
+        && effects.accounts().values().stream().noneMatch(account -> account.hasStakeIn(stock));
+  }
+
+  private void haltFor(AuditEvent.QuoteServer quote, long fromCents) {
+    untimed =
+        begun(quote.symbol(), 0)
+            .setReason("move")
+            .setFromPriceCents(fromCents)
+            .setToPriceCents(quote.priceCents());
+    expected.expectChange("", quote.number(), ChangeText.of("halt", untimed.build()));
   }
 
   /** The log shows a halt. */
   void seen(AuditEvent.Intervention event) {
+    if (unheld != null && event.text().contains("reason=move")) {
+      tracked(unheld.quote.symbol()).referenceCents = unheld.fromCents;
+      haltFor(unheld.quote, unheld.fromCents);
+      unheld = null;
+    }
     if (untimed != null) {
       if (untimed.getSinceMillis() == 0) {
         untimed.setSinceMillis(event.timestampMillis());

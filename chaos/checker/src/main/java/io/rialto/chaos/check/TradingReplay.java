@@ -41,6 +41,9 @@ final class TradingReplay implements Replay {
     replay = new AuditReplay(findings, simulated, settledPerEntryMax, this::accept);
     replay.formatEightFrom(firstMillisIn(8, history));
     replay.closings().formatNineBetween(lastMillisBefore(9, history), firstMillisIn(9, history));
+    if (firstMillisIn(10, history) < Long.MAX_VALUE) {
+      replay.formatTenAfter(lastMillisBefore(10, history));
+    }
     walk = new LogWalk(replay, reads, history.byNumber);
     this.findings = findings;
     operations = history.operations;

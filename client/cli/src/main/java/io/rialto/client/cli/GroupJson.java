@@ -22,6 +22,7 @@ import io.rialto.proto.calls.Position;
 import io.rialto.proto.calls.PriceWarning;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.UnhaltedMove;
 import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.shape.Money;
 import java.math.BigDecimal;
@@ -127,7 +128,17 @@ public final class GroupJson {
         .put("cashPrice", priceIn(action, action.getCashPriceCents()))
         .put("holdings", action.getHoldings())
         .put("orders", action.getOrders())
-        .put("cappedHoldings", action.getCappedHoldings());
+        .put("cappedHoldings", action.getCappedHoldings())
+        .set(
+            "boughtAfterMove",
+            action.hasBoughtAfterMove() ? of(action.getBoughtAfterMove()) : null);
+  }
+
+  private static ObjectNode of(UnhaltedMove move) {
+    return object()
+        .put("time", move.getTimeMillis())
+        .put("fromPrice", money(true, move.getFromPriceCents()))
+        .put("toPrice", money(true, move.getToPriceCents()));
   }
 
   static ObjectNode of(RankedAccount account) {

@@ -5,6 +5,7 @@ import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.UnhaltedMove;
 import io.rialto.proto.shape.DurationText;
 import io.rialto.proto.shape.Money;
 import java.time.Duration;
@@ -93,6 +94,9 @@ final class GroupText {
         && action.getHoldings() == 0) {
       lines.add("warning: no account held " + action.getSymbol() + "; check its spelling");
     }
+    if (action.hasBoughtAfterMove()) {
+      lines.add(warning(action.getBoughtAfterMove()));
+    }
     if (action.getCappedHoldings() > 0) {
       lines.add(
           "holdings not paid in full because of the cap on balances: "
@@ -107,6 +111,16 @@ final class GroupText {
           "fractions are paid at " + Money.format(action.getCashPriceCents()) + " per new share");
     }
     return lines;
+  }
+
+  private static String warning(UnhaltedMove move) {
+    return "warning: somebody bought after the move from "
+        + Money.format(move.getFromPriceCents())
+        + " to "
+        + Money.format(move.getToPriceCents())
+        + " at "
+        + Moments.dateTime(move.getTimeMillis())
+        + ", which halted nothing; if that was this split, their shares were new ones already";
   }
 
   static String title(Action action) {

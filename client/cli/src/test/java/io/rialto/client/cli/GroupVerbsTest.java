@@ -132,6 +132,25 @@ class GroupVerbsTest {
   }
 
   @Test
+  void aSplitShowsItsWarningInTextAndInJson() throws IOException {
+    ActionReply.Builder body = ActionReply.newBuilder();
+    body.getActionBuilder()
+        .setType("split")
+        .setStatus("completed")
+        .getBoughtAfterMoveBuilder()
+        .setFromPriceCents(100_00)
+        .setToPriceCents(10_00);
+    Reply reply = Reply.newBuilder().setBody(body.build().toByteString()).build();
+    node.replies.add(reply);
+    node.replies.add(reply);
+
+    assertThat(run("split KO 10:1").out())
+        .contains("warning: somebody bought after the move from 100.00 to 10.00");
+    JsonNode json = new ObjectMapper().readTree(run("split KO 10:1 --json").out());
+    assertThat(json.at("/action/boughtAfterMove/toPrice").asText()).isEqualTo("10.00");
+  }
+
+  @Test
   void aRefusalWhileWaitingDoesNotDenyTheAction() {
     replyWithReset("running", 0);
     node.replies.add(Reply.newBuilder().setCode(ResultCode.PERMISSION_DENIED).build());

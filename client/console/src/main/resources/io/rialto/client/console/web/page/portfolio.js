@@ -11,7 +11,7 @@ import { state } from "./state.js";
  *   valueCents?: Int64, unrealizedCents?: Int64 }} Position
  * @typedef {{ user: string, cashCents: Int64, valueCents?: Int64, priceTimeMillis: string | number, grossDepositsCents?: Int64,
  *   netDepositsCents?: Int64, realizedCents?: Int64, unrealizedCents?: Int64, profitCents?: Int64, returnPpm?: Int64,
- *   positions: Position[] }} Portfolio
+ *   resets?: Int64, positions: Position[] }} Portfolio
  * @typedef {{ id: string, symbol: string, side: string, shares: string, type: string, priceCents: string, expiresMillis: string,
  *   status: string, createdMillis: string, fillPriceCents: string, reservedCents: string, nextPrice: boolean,
  *   fillsUntilMillis: string, cancelRequestedMillis: string }} Order

@@ -8,14 +8,16 @@ import { accountMeant } from "./logins.js";
 import { isSending, newRequestId } from "./orders.js";
 import { MONEY, actor, settings } from "./settings.js";
 import { submitted } from "./state.js";
-import { typedSymbol } from "./stocks.js";
+import { hasFormat10, typedSymbol } from "./stocks.js";
 import { table } from "./table.js";
 import { droppedStocks } from "./warnings.js";
 
 /**
  * @typedef {import("./calls.js").Halt} Halt
+ * @typedef {{ timeMillis: string, fromPriceCents: string, toPriceCents: string }} UnhaltedMove
  * @typedef {{ id: string, type: string, user: string, symbol: string, newShares: number, oldShares: number, priceCents: string,
- *   status: string, reason: string, createdMillis: string, holdings: string, orders: string, cappedHoldings: string }} Action
+ *   status: string, reason: string, createdMillis: string, holdings: string, orders: string, cappedHoldings: string,
+ *   boughtAfterMove?: UnhaltedMove }} Action
  * @typedef {(fields: Record<string, string>) => Promise<boolean>} Step true if it was done; throws for bad input
  */
 
@@ -36,12 +38,24 @@ function title({ type, user, symbol, newShares, oldShares, priceCents }) {
   return type === "split" ? `Split of ${symbol}, ${newShares}:${oldShares}` : `Settlement of ${symbol} at ${MONEY.write(priceCents)}`;
 }
 
+/** @param {UnhaltedMove} move */
+const boughtAfter = ({ timeMillis, fromPriceCents, toPriceCents }) =>
+  `Somebody bought after the move from ${MONEY.write(fromPriceCents)} to ${MONEY.write(toPriceCents)} at ${when(Number(timeMillis))}, which halted nothing.`;
+
+/** @param {string} symbol */
+async function splitWarning(symbol) {
+  const move = hasFormat10() ? (await query("GetSplitWarning", { symbol })).boughtAfterMove : undefined;
+  return move ? html`<p class="caution">${boughtAfter(move)} If that move was this split, cancel: their shares are new ones already.</p>` : "";
+}
+
 /** @param {string} method @param {string} user @param {object} request */
 async function begin(method, user, request) {
   const key = JSON.stringify([method, user, request]);
   const clientId = unsettled.get(key) ?? newRequestId();
   unsettled.set(key, clientId);
-  const answer = await call(method, user, { ...request, clientId }, ORIGIN, (reply) => `${title(reply.action)}: accepted.`);
+  const answer = await call(method, user, { ...request, clientId }, ORIGIN, ({ action: begun }) =>
+    `${title(begun)}: accepted.${begun.boughtAfterMove ? ` ${boughtAfter(begun.boughtAfterMove)}` : ""}`,
+  );
   if (answer?.kind === "done" || answer?.kind === "rejected") unsettled.delete(key);
   return answer?.kind === "done";
 }
@@ -56,7 +70,7 @@ async function split({ symbol, ratio, price }) {
   const body = html`<p>
       Holders get <strong>${counted(newShares, "new share")} for ${counted(oldShares, "old share")}</strong>.
       ${newShares % oldShares === 0 ? "" : fractions} Open orders in ${symbol} are canceled.
-    </p>${FINAL}`;
+    </p>${await splitWarning(symbol)}${FINAL}`;
   if (!(await confirmed(`Split ${symbol} ${newShares}:${oldShares}?`, body, "Split"))) return false;
   return begin("SplitSymbol", actor(), { symbol, newShares, oldShares, priceCents });
 }

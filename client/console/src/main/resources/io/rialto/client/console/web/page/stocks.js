@@ -19,6 +19,8 @@ export const hasFormat8 = () => state.frames.some(({ storageFormat }) => storage
 /** Corrections of the final ranking. */
 export const hasFormat9 = () => state.frames.some(({ storageFormat }) => storageFormat >= 9);
 
+export const hasFormat10 = () => state.frames.some(({ storageFormat }) => storageFormat >= 10);
+
 /** People also write a ticker as $aapl. @param {string} typed */
 export const typedSymbol = (typed) => typed.trim().replace(/^\$/u, "").toUpperCase();
 

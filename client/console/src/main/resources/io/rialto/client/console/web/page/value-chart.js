@@ -1,4 +1,4 @@
-// The shown account's value at each closing, and now.
+// The shown account's value at each closing since its last reset, and now.
 import { html } from "./lit-html.js";
 import { logTime } from "./account.js";
 import { hasClosed, isContest } from "./contest.js";
@@ -35,10 +35,12 @@ function headline(values, now) {
 }
 
 export function valueChart() {
-  const values = (valueHistory().value?.values ?? []).filter((value) => value.portfolio.valueCents !== undefined);
+  const now = hasClosed() ? null : portfolio().value;
+  // The history is read less often than the portfolio, so it can be from before a reset.
+  const isShown = (/** @type {Portfolio} */ then) => then.valueCents !== undefined && (!now || then.resets === now.resets);
+  const values = (valueHistory().value?.values ?? []).filter((value) => isShown(value.portfolio));
   const last = values.at(-1);
   if (!last) return "";
-  const now = hasClosed() ? null : portfolio().value;
   /** @type {[number, number][]} */
   const points = values.map((value) => [Number(value.timeMillis), Number(value.portfolio.valueCents)]);
   if (now?.valueCents !== undefined && logTime() > Number(last.timeMillis)) points.push([logTime(), Number(now.valueCents)]);
