@@ -147,6 +147,8 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   public final ScriptedGuard guard = new ScriptedGuard();
 
+  public final ScriptedRoster roster = new ScriptedRoster();
+
   private final ScriptedLog log;
   private final List<ServerServiceDefinition> services;
   private final List<Runnable> closeListeners = new CopyOnWriteArrayList<>();
@@ -159,6 +161,7 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
         List.of(
             ServerInterceptors.intercept(new Trading(), new LeaderInHeader(), guard),
             ServerInterceptors.intercept(guard, guard),
+            roster.bindService(),
             new Cluster().bindService());
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
