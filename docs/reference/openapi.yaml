@@ -1029,7 +1029,7 @@ components:
     Event:
       description: |
         The types `order_placed`, `order_filled`, `order_cancel_requested`, `order_canceled`, `order_expired` and `order_rejected`
-        have an `order`; `transfer` has
+        have an `order`; `transfer` and `deposit_taken_back` have
         a `transfer`; `deposit`, `trade` and `reserve` have a `command`; `split`, `settlement` and `reset` have an `action`; `halt`
         and `resume` have a `halt` and an empty `user`. Later versions may add types. The four changes add to the
         summary's `cash` and `reserved`, and to the holding's `shares` and `reserved`.

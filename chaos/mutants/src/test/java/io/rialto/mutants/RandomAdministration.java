@@ -53,8 +53,12 @@ final class RandomAdministration {
   }
 
   Command rules() {
+    SetRulesRequest.Builder rules = SetRulesRequest.newBuilder();
+    if (trades.isFormatTen) {
+      rules.setPositionLimitPercent(trades.any(List.of(0, 3, 5, 10)));
+    }
     return call(
-        SetRulesRequest.newBuilder()
+        rules
             .setStartingCashCents(trades.any(List.of(0, 77_700, 77_700)))
             .setFills(trades.any(List.of("latest-price", "next-price")))
             .setMinimumPriceCents(trades.any(List.of(0, 0, 1_000)))

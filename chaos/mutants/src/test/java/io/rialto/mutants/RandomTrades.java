@@ -7,6 +7,8 @@ import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
+import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
@@ -19,6 +21,9 @@ final class RandomTrades {
   static final List<String> USERS = List.of("ann", "bob", "cy", "di");
   static final List<String> SYMBOLS = List.of("A", "B");
   static final List<Integer> PRICES = List.of(701, 1_000, 1_030, 1_500);
+
+  /** Whether the cluster has storage format 10, with its position limit and take-backs. */
+  boolean isFormatTen;
 
   private final Random random;
   private final List<Command> again = new ArrayList<>();
@@ -66,6 +71,13 @@ final class RandomTrades {
           Commands.call(
               random.nextInt(10) == 0 ? any(USERS) : sent.getUser(),
               CancelOrderRequest.newBuilder().setId(id).build()));
+    } else if (isFormatTen
+        && TypedCalls.is(sent.getCall(), MakeTransferRequest.getDefaultInstance())) {
+      String id = TypedCalls.parse(TransferReply.parser(), reply.getBody()).getTransfer().getId();
+      again.add(
+          Commands.call(
+              random.nextInt(10) == 0 ? any(USERS) : sent.getUser(),
+              TakeBackDepositRequest.newBuilder().setId(id).build()));
     }
   }
 

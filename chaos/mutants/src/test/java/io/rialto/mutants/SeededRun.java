@@ -108,6 +108,17 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   /** The same with a later upgrade to storage format 9, from which on rankings are corrected. */
   SeededRun(
       long seed, int settledPerEntryMax, boolean isGroup, int upgradeIndex, int formatNineIndex) {
+    this(seed, settledPerEntryMax, isGroup, upgradeIndex, formatNineIndex, ENTRIES);
+  }
+
+  /** The same with a last upgrade, to storage format 10. */
+  SeededRun(
+      long seed,
+      int settledPerEntryMax,
+      boolean isGroup,
+      int upgradeIndex,
+      int formatNineIndex,
+      int formatTenIndex) {
     this.isGroup = isGroup;
     this.settledPerEntryMax = settledPerEntryMax;
     random = new Random(seed);
@@ -128,6 +139,10 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
       if (index == formatNineIndex) {
         upgrade(9, List.of());
         contest.beginCorrections();
+      }
+      if (index == formatTenIndex) {
+        upgrade(10, List.of());
+        trades.isFormatTen = true;
       }
       readFeed(random.nextBoolean() ? "" : trades.any(RandomTrades.USERS));
       trade();

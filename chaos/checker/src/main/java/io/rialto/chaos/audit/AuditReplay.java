@@ -380,9 +380,13 @@ public final class AuditReplay {
   private Optional<ResultCode> broken(AuditEvent.UserCommand command, boolean priced) {
     long priceCents = priced ? quotes.priceCents(command.symbol()) : 0;
     ReplayedAccount account = effects.account(command.user());
-    return group.restriction(command, account, priceCents).isEmpty()
-        ? ReplayedRules.broken(command, account, priced, priceCents)
-        : Optional.of(ResultCode.RULE_FAILED);
+    if (!group.restriction(command, account, priceCents).isEmpty()) {
+      return Optional.of(ResultCode.RULE_FAILED);
+    }
+    Optional<ResultCode> broken = ReplayedRules.broken(command, account, priced, priceCents);
+    return broken.isEmpty() && effects.settings.exceedsLimit(command, account, priceCents)
+        ? Optional.of(ResultCode.RULE_FAILED)
+        : broken;
   }
 
   private static boolean is(Optional<ResultCode> broken, String rule) {

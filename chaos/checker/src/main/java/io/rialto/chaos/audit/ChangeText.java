@@ -38,7 +38,7 @@ final class ChangeText {
   static String of(Transfer transfer) {
     return "ADD"
         + part("transfer=", transfer.getId())
-        + part("status=", transfer.getStatus())
+        + part("status=", transfer.getTakenBack() ? "taken-back" : transfer.getStatus())
         + part("type=", transfer.getType())
         + money("amount=", transfer.getAmountCents())
         + part("reason=", transfer.getReason())

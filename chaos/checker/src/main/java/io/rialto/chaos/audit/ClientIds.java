@@ -13,6 +13,9 @@ import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
@@ -75,6 +78,10 @@ public final class ClientIds {
   private final Findings findings;
   private final Map<Key, List<Use>> uses = new HashMap<>();
   private final Map<String, Use> byId = new HashMap<>();
+
+  /** By the id of a deposit. */
+  private final Map<String, Long> takenBackMillis = new HashMap<>();
+
   private long retentionMillisMin = ReplayedSettings.DEFAULTS.getClientIdRetentionMillis();
 
   ClientIds(Findings findings) {
@@ -108,6 +115,47 @@ public final class ClientIds {
 
   private boolean mayBeDeleted(Use use, long millis) {
     return millis - retentionMillisMin >= use.endedMillis();
+  }
+
+  /** Of an id that was given out. */
+  boolean mayBeDeleted(String id, long millis) {
+    return mayBeDeleted(byId.get(id), millis);
+  }
+
+  /** As it is now; null if the user never had a completed deposit of this id. */
+  Transfer deposit(String user, String id) {
+    Use use = byId.get(id);
+    if (use == null || !(use.first.body() instanceof TransferReply reply)) {
+      return null;
+    }
+    Transfer made = reply.getTransfer();
+    return made.getUser().equals(user)
+            && made.getType().equals("deposit")
+            && made.getReason().isEmpty()
+        ? made.toBuilder().setTakenBack(takenBackMillis.containsKey(id)).build()
+        : null;
+  }
+
+  void takeBack(String id, long millis) {
+    takenBackMillis.put(id, millis);
+  }
+
+  private boolean showsTakenBack(String user, String id, Reply reply) {
+    Transfer deposit = deposit(user, id);
+    return deposit != null
+        && reply.getLogTimeMillis() >= takenBackMillis.getOrDefault(id, Long.MAX_VALUE)
+        && CallOutcome.done(TransferReply.newBuilder().setTransfer(deposit).build()).matches(reply);
+  }
+
+  /** Within the millisecond in which a deposit is taken back, either state passes. */
+  private boolean isShown(Use use, Reply reply) {
+    if (!(use.first.body() instanceof TransferReply first)) {
+      return use.isShownBy(reply);
+    }
+    String id = first.getTransfer().getId();
+    return showsTakenBack(first.getTransfer().getUser(), id, reply)
+        || (reply.getLogTimeMillis() <= takenBackMillis.getOrDefault(id, Long.MAX_VALUE)
+            && use.isShownBy(reply));
   }
 
   /** Null if the user never had an order of this id. */
@@ -156,6 +204,9 @@ public final class ClientIds {
         || request instanceof CorrectRankingRequest) {
       return false;
     }
+    if (request instanceof TakeBackDepositRequest takeBack) {
+      return showsTakenBack(sent.getUser(), takeBack.getId(), reply);
+    }
     if (request instanceof CancelOrderRequest cancel) {
       ReplayedTrigger order = order(sent.getUser(), cancel.getId());
       if (order != null && byId.get(cancel.getId()).showsPendingCancel(reply)) {
@@ -172,7 +223,7 @@ public final class ClientIds {
             .anyMatch(
                 use ->
                     inAnySpelling(use.request).equals(inAnySpelling(request))
-                        && use.isShownBy(reply));
+                        && isShown(use, reply));
   }
 
   private static Message inAnySpelling(Message request) {

@@ -6,7 +6,10 @@ import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -52,6 +55,7 @@ public final class ReplayedAccount {
   long grossDeposits;
 
   long netDeposits;
+  final Set<String> transferIds = new HashSet<>();
 
   /** All that have named the user since the account was made; an order's id is its place there. */
   long commands;
@@ -158,6 +162,20 @@ public final class ReplayedAccount {
             .filter(symbol -> SymbolSpelling.canonical(symbol).equals(stock))
             .toList();
     return used.isEmpty() || used.contains(typed) ? typed : used.get(0);
+  }
+
+  /** What its shares of a stock have cost and its open buys of it hold, in any spelling. */
+  long stakeCents(String symbol) {
+    String stock = SymbolSpelling.canonical(symbol);
+    return Stream.of(
+            heldSymbols().map(held -> Map.entry(held, shares.get(held).costCents)),
+            pendingBuys.stream().map(buy -> Map.entry(buy.symbol(), buy.amountCents())),
+            buyTriggers.values().stream().map(buy -> Map.entry(buy.symbol, buy.amountCents)),
+            openOrders.stream().map(open -> Map.entry(open.symbol, open.amountCents)))
+        .flatMap(parts -> parts)
+        .filter(part -> SymbolSpelling.canonical(part.getKey()).equals(stock))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   long availableCash() {

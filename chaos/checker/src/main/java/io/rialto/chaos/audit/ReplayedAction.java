@@ -77,6 +77,7 @@ final class ReplayedAction {
       account.added += cents;
       account.grossDeposits = account.cash + cents;
       account.netDeposits = account.grossDeposits;
+      account.transferIds.clear();
     } else {
       ReplayedAccount.Shares held = account.shares(symbol);
       long before = held.outside;

@@ -8,6 +8,7 @@ import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.trading.ResultCode;
@@ -85,6 +86,9 @@ final class ReplayedCalls {
     }
     if (request instanceof CancelOrderRequest cancel) {
       return cancel(command, cancel.getId());
+    }
+    if (request instanceof TakeBackDepositRequest takeBack) {
+      return takeBack(command, takeBack.getId(), errorMessage);
     }
     if (loggedRule.equals(ResultCode.SEQUENCE_REUSED.name())
         && ids.isTaken(command.user(), request, command.timestampMillis())) {
@@ -230,6 +234,10 @@ final class ReplayedCalls {
     if (shortage.needed() > shortage.available()) {
       return order.buy ? "INSUFFICIENT_FUNDS" : "INSUFFICIENT_SHARES";
     }
+    if (order.buy
+        && effects.settings.exceedsLimit(order.account, order.symbol, order.amountCents)) {
+      return "POSITION_LIMIT";
+    }
     if (isReached) {
       return ReplayedFiring.obstacle(order.account, order, quoteCents);
     }
@@ -266,6 +274,38 @@ final class ReplayedCalls {
       return CallOutcome.of("", order, null);
     }
     return CallOutcome.of(status.equals("filled") ? "ORDER_FILLED" : "ORDER_ENDED", order, null);
+  }
+
+  /** A repeat is not logged. Nor is the deletion of a deposit, so the log decides on that. */
+  private CallOutcome takeBack(AuditEvent.UserCommand command, String id, String errorMessage) {
+    ReplayedAccount account = effects.account(command.user());
+    if (account == null) {
+      return CallOutcome.refused("UNKNOWN_USER");
+    }
+    Transfer deposit = ids.deposit(command.user(), id);
+    if (deposit == null
+        || deposit.getTakenBack()
+        || (ids.mayBeDeleted(id, command.timestampMillis())
+            && errorMessage.contains("no completed deposit"))) {
+      return CallOutcome.refused("NO_SUCH_DEPOSIT");
+    }
+    Shortage shortage = new Shortage(deposit.getAmountCents(), account.availableCash());
+    String reason = "";
+    if (effects.settings.isClosedAt(command.timestampMillis())) {
+      reason = ReplayedSettings.CLOSED;
+    } else if (group.actions().covers(command.user(), "")) {
+      reason = "ACCOUNT_RESETTING";
+    } else if (!account.transferIds.contains(id)) {
+      reason = "DEPOSIT_BEFORE_RESET";
+    } else if (shortage.needed() > shortage.available()) {
+      reason = "INSUFFICIENT_FUNDS";
+    } else {
+      ids.takeBack(id, command.timestampMillis());
+      deposit = ids.deposit(command.user(), id);
+      effects.transfer(deposit, command.number());
+    }
+    return new CallOutcome(
+        reason, TransferReply.newBuilder().setTransfer(deposit).build(), shortage, null);
   }
 
   private CallOutcome transfer(

@@ -448,7 +448,12 @@ final class ReplayedEffects {
     if (transfer.getReason().isEmpty()) {
       ReplayedAccount account = accounts.computeIfAbsent(transfer.getUser(), ReplayedAccount::new);
       long cents = transfer.getAmountCents();
-      if (transfer.getType().equals("deposit")) {
+      account.transferIds.add(transfer.getId());
+      if (transfer.getTakenBack()) {
+        account.fund(-cents);
+        account.grossDeposits -= cents;
+        debit(account, number, cents);
+      } else if (transfer.getType().equals("deposit")) {
         account.fund(cents);
         credit(account, number, cents);
       } else {

@@ -72,7 +72,10 @@ final class ReplayedFeed {
     publish(
         account,
         number,
-        Event.newBuilder().setType("transfer").setUser(transfer.getUser()).setTransfer(transfer));
+        Event.newBuilder()
+            .setType(transfer.getTakenBack() ? "deposit_taken_back" : "transfer")
+            .setUser(transfer.getUser())
+            .setTransfer(transfer));
   }
 
   void action(ReplayedAccount account, long number, Action action, String symbol) {

@@ -28,7 +28,7 @@ record ReplayedGroup(
   Optional<CallOutcome> perform(AuditEvent.UserCommand call, String errorMessage) {
     Message request = ReplayedActions.content(call.user(), call.typed().request());
     if (request instanceof SetRulesRequest rules) {
-      CallOutcome outcome = settings.set(rules, call.timestampMillis(), !errorMessage.isEmpty());
+      CallOutcome outcome = settings.set(rules, call.timestampMillis(), errorMessage);
       closings.prices.rulesAre(settings.rules(), call.timestampMillis());
       ids.retainFor(settings.rules().getClientIdRetentionMillis());
       return Optional.of(outcome);

@@ -188,7 +188,7 @@ final class ReplayedRules {
     return before + bought <= SHARES_MAX;
   }
 
-  private static long reserveOf(ReplayedAccount account, String symbol) {
+  static long reserveOf(ReplayedAccount account, String symbol) {
     ReplayedTrigger trigger = account.buyTriggers.get(symbol);
     return trigger == null ? 0 : trigger.amountCents;
   }

@@ -82,6 +82,28 @@ final class ReplayedSettings {
     order.fillUntil(Math.max(millis, firmMillis), rules);
   }
 
+  /** Whether the position limit forbids to set so much more aside for buys of the stock. */
+  boolean exceedsLimit(ReplayedAccount account, String symbol, long moreCents) {
+    return rules.getPositionLimitPercent() > 0
+        && account.stakeCents(symbol) + moreCents
+            > rules.getStartingCashCents() * rules.getPositionLimitPercent() / 100;
+  }
+
+  /** The same of one of the 16 commands that breaks no other rule. */
+  boolean exceedsLimit(AuditEvent.UserCommand command, ReplayedAccount account, long quoteCents) {
+    String symbol = command.symbol();
+    return switch (command.command()) {
+      case BUY -> exceedsLimit(account, symbol, command.sharesAt(quoteCents) * quoteCents);
+      case SET_BUY_AMOUNT ->
+          exceedsLimit(
+              account,
+              symbol,
+              command.centsAt(command.terms().limitCents())
+                  - ReplayedRules.reserveOf(account, symbol));
+      default -> false;
+    };
+  }
+
   Rules rules() {
     return rules;
   }
@@ -91,7 +113,7 @@ final class ReplayedSettings {
   }
 
   /** The log does not show which quotes were evicted, so it decides on NO_SOURCE_TIME. */
-  CallOutcome set(SetRulesRequest request, long nowMillis, boolean isLoggedAsRejected) {
+  CallOutcome set(SetRulesRequest request, long nowMillis, String errorMessage) {
     Rules.Builder next = rules.toBuilder();
     request
         .getAllFields()
@@ -114,7 +136,12 @@ final class ReplayedSettings {
     if (next.getSourceDelayMillis() < next.getPriceIntervalMillis()) {
       return CallOutcome.refused("DELAY_BELOW_INTERVAL");
     }
-    if (isLoggedAsRejected && !isNextPrice() && request.getFills().equals("next-price")) {
+    if (next.getPositionLimitPercent() > 0
+        && next.getStartingCashCents() == 0
+        && !errorMessage.contains("time of day")) {
+      return CallOutcome.refused("LIMIT_WITHOUT_CASH");
+    }
+    if (!errorMessage.isEmpty() && !isNextPrice() && request.getFills().equals("next-price")) {
       return CallOutcome.refused("NO_SOURCE_TIME");
     }
     rules = next.build();

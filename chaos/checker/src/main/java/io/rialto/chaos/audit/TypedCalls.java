@@ -17,6 +17,7 @@ import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.trading.MachineCall;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,7 @@ public final class TypedCalls {
           PlaceOrderRequest.getDefaultInstance(),
           CancelOrderRequest.getDefaultInstance(),
           MakeTransferRequest.getDefaultInstance(),
+          TakeBackDepositRequest.getDefaultInstance(),
           SetRulesRequest.getDefaultInstance(),
           ResetAccountRequest.getDefaultInstance(),
           SplitSymbolRequest.getDefaultInstance(),

@@ -44,6 +44,10 @@ record Answer(
     return new Answer(Outcome.RULE_FAILED, "", 0, 0, 0, 0, 0, "", 0, 0, reason);
   }
 
+  static Answer overLimit(long needed, long room) {
+    return new Answer(Outcome.RULE_FAILED, "", 0, 0, 0, 0, 0, "", needed, room, NaiveLimit.REASON);
+  }
+
   static Answer rejected(Outcome outcome) {
     return lacking(outcome, 0, 0);
   }

@@ -15,6 +15,7 @@ import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,9 +33,11 @@ class CallsAgreeWithTheNaiveModelTest {
   @Test
   void everyTypedCommandIsDoneRejectedAndRepeatedAsInTheModel() {
     Set<String> met = new TreeSet<>();
-    for (int seed = 0; seed < SEEDS; seed++) {
+    // A take-back needs a deposit and the cash, so its retry is rare.
+    String rare = TakeBackDepositRequest.getDescriptor().getFullName() + " OK again";
+    for (int seed = 0; seed < SEEDS || (seed < 5 * SEEDS && !met.contains(rare)); seed++) {
       try {
-        run(new Random(seed), seed % 4 == 1, 7 + seed % 12 / 4, met);
+        run(new Random(seed), seed % 4 == 1, seed < SEEDS ? 7 + seed % 12 / 3 : 10, met);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }
@@ -74,6 +77,7 @@ class CallsAgreeWithTheNaiveModelTest {
     RandomCalls calls =
         new RandomCalls(random, new RandomCommands(random, withGreatAmounts, true), both::orders);
     calls.format = format;
+    calls.transfersOf = both::transfers;
     List<MachineCommand> sent = new ArrayList<>();
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
     both.apply(new Entry(1, 1, life, format, null, null, "n1", calls.now, List.of(), List.of()));

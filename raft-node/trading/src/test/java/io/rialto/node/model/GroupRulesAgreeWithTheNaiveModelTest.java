@@ -3,6 +3,8 @@ package io.rialto.node.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.MachineLimits;
@@ -23,6 +25,7 @@ class GroupRulesAgreeWithTheNaiveModelTest {
   private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 1, 3);
 
   private final Set<String> met = new TreeSet<>();
+  private int format = 7;
 
   @Test
   void randomLogsAgreeAreFairAndReachEveryReason() {
@@ -74,6 +77,25 @@ class GroupRulesAgreeWithTheNaiveModelTest {
   }
 
   @Test
+  void logsWithAPositionLimitAndDepositsTakenBackAgree() {
+    format = Feature.POSITION_LIMIT.firstFormat();
+    List<String> wanted =
+        List.of(
+            "rejected POSITION_LIMIT",
+            "next-price rejected POSITION_LIMIT",
+            "older command POSITION_LIMIT",
+            "LIMIT_WITHOUT_CASH",
+            "NO_SUCH_DEPOSIT",
+            "DEPOSIT_BEFORE_RESET",
+            "taken back");
+    int seedsMin = Integer.getInteger("limit.seeds", 2);
+    for (int seed = 0; seed < seedsMin || (seed < 10 * SEEDS && !met.containsAll(wanted)); seed++) {
+      runSeeds(seed, seed + 1);
+    }
+    assertThat(met).containsAll(wanted);
+  }
+
+  @Test
   @Tag("full")
   @Tag("extended")
   void manyMoreLogsAgree() {
@@ -96,26 +118,38 @@ class GroupRulesAgreeWithTheNaiveModelTest {
         new MachineLimits(5, 24, 10_000, 2, seed % 2 * 65_536L, STEPS_PER_ENTRY.get(seed % 3));
     SideBySide both = new SideBySide(new Trading(limits, TestCallRules.TRADING.calls()));
     RandomGroupLog log = new RandomGroupLog(seed, both);
+    log.calls.format = format;
     Fairness fairness = new Fairness();
     for (int count = 0; count < RandomGroupLog.ENTRIES; count++) {
       Rules rules = both.rules();
       EntryResult result = both.apply(log.next());
       log.applied(result);
-      fairness.see(both.lastEvents(), rules);
+      // It knows neither firm market orders nor that spellings share a price.
+      if (format == 7) {
+        fairness.see(both.lastEvents(), rules);
+      }
       both.lastEvents().forEach(this::noteEvent);
-      result
-          .results()
-          .forEach(
-              each ->
-                  met.add(each.reply().body() instanceof CallReply reply ? reply.reason() : ""));
+      result.results().forEach(this::noteResult);
       both.actions()
           .forEach(action -> met.add(action.getCappedHoldings() > 0 ? "capped cash" : ""));
-      both.portfolios().forEach(this::notePortfolio);
+      if (format == 7) {
+        both.portfolios().forEach(this::notePortfolio);
+      }
       both.checkSummaries();
     }
     both.checkAccounts();
     both.checkConservation();
     both.checkRows();
+  }
+
+  private void noteResult(Result result) {
+    if (result.reply().body() instanceof CallReply reply) {
+      met.add(reply.reason());
+      // The rejection of an order has that order as its body.
+      if (reply.reason().equals(NaiveLimit.REASON) && reply.bytes().isEmpty()) {
+        met.add("older command " + reply.reason());
+      }
+    }
   }
 
   private void noteEvent(AuditEvent event) {
@@ -125,6 +159,8 @@ class GroupRulesAgreeWithTheNaiveModelTest {
           (order.getNextPrice() ? "next-price " : "")
               + (order.getStatus() + " " + order.getReason()).strip()
               + (order.getCancelRequestedMillis() > 0 ? " after a cancel" : ""));
+    } else if (event instanceof AuditEvent.TransferMade made && made.transfer().getTakenBack()) {
+      met.add("taken back");
     } else if (event instanceof AuditEvent.HaltChange change) {
       met.add("halt " + change.halt().getReason());
     } else if (event instanceof AuditEvent.Adjustment change && change.shares() != 0) {

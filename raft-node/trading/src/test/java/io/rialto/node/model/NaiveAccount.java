@@ -55,6 +55,9 @@ final class NaiveAccount {
   /** Since the last reset, withdrawals negative; null if the account is from before format 7. */
   List<Long> deposits;
 
+  /** The transfers that were completed since the last reset, by id. */
+  final Set<String> transfers = new TreeSet<>();
+
   /** What each sale since the last reset brought, less what its shares had cost. */
   final List<BigInteger> gains = new ArrayList<>();
 
@@ -154,6 +157,14 @@ final class NaiveAccount {
     movements.add(cents);
     if (deposits != null) {
       deposits.add(cents);
+    }
+  }
+
+  /** As if that deposit had not been made. */
+  void takeBack(long cents) {
+    movements.add(-cents);
+    if (deposits != null) {
+      deposits.remove(Long.valueOf(cents));
     }
   }
 

@@ -73,6 +73,7 @@ final class NaiveAction {
     audit.adjustment(number, account.user(), begun, "", 0, starting - account.moneyCents());
     account.movements.clear();
     account.gains.clear();
+    account.transfers.clear();
     account.deposits = new ArrayList<>();
     account.deposit(starting);
     progress.setStatus("completed").setEndedMillis(audit.now());

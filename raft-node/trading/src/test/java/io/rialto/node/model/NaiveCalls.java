@@ -24,7 +24,9 @@ import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.RewardRequest;
 import io.rialto.proto.testcalls.TopUpRequest;
@@ -104,6 +106,12 @@ record NaiveCalls(
               RandomCalls::correction,
               (call, request) -> call.rules.closings.correct(request)),
           new Model<>(
+              TakeBackDepositRequest.getDefaultInstance(),
+              Permission.ADMINISTRATOR,
+              request -> CommandKind.ADD,
+              random -> TakeBackDepositRequest.newBuilder().setId(random.transferId()).build(),
+              NaiveCalls::takeBack),
+          new Model<>(
               TopUpRequest.getDefaultInstance(),
               Permission.OWNER,
               request -> CommandKind.ADD,
@@ -171,8 +179,50 @@ record NaiveCalls(
     audit.transfer(number, transfer);
     if (isDone) {
       rules.deposit(user, deposits ? cents : -cents, number);
+      account().transfers.add(transfer.getId());
     }
     return receipts.keep(user, request, verdict, transfer);
+  }
+
+  private Verdict takeBack(TakeBackDepositRequest request) {
+    if (account() == null) {
+      return Verdict.rejected(Outcome.UNKNOWN_USER);
+    }
+    Transfer deposit =
+        receipts.transfers(user).stream()
+            .filter(each -> each.getId().equals(request.getId()))
+            .filter(each -> each.getType().equals("deposit") && each.getReason().isEmpty())
+            .findAny()
+            .orElse(null);
+    if (deposit == null) {
+      return Verdict.rejected("NO_SUCH_DEPOSIT");
+    }
+    boolean isRepeat = deposit.getTakenBack();
+    Verdict verdict = isRepeat ? Verdict.DONE : mayTakeBack(deposit);
+    if (!isRepeat && verdict.outcome() == Outcome.OK) {
+      deposit = deposit.toBuilder().setTakenBack(true).build();
+      receipts.takenBack.add(deposit.getId());
+      account().takeBack(deposit.getAmountCents());
+      audit.transfer(number, deposit);
+      audit.cash(number, user, false, deposit.getAmountCents());
+    }
+    return verdict.with(TransferReply.newBuilder().setTransfer(deposit).build(), isRepeat);
+  }
+
+  private Verdict mayTakeBack(Transfer deposit) {
+    if (NaiveGroup.isAfterClose(rules.group.settings, now)) {
+      return Verdict.rejected(NaiveGroup.CLOSED);
+    }
+    if (rules.actions.isResetting(user)) {
+      return Verdict.rejected("ACCOUNT_RESETTING");
+    }
+    if (!account().transfers.contains(deposit.getId())) {
+      return Verdict.rejected("DEPOSIT_BEFORE_RESET");
+    }
+    long available = account().availableCents();
+    return deposit.getAmountCents() > available
+        ? Verdict.lacking(Outcome.INSUFFICIENT_FUNDS, deposit.getAmountCents(), available)
+        : Verdict.DONE;
   }
 
   private Optional<Verdict> barredTransfer(String caller) {
@@ -269,11 +319,17 @@ record NaiveCalls(
     }
 
     Verdict with(Message reply, boolean isRepeat) {
+      if (body instanceof CallReply own) {
+        return new Verdict(
+            outcome,
+            new CallReply(
+                reply.toByteString(), own.reason(), own.needed(), own.available(), isRepeat));
+      }
       return new Verdict(
           outcome,
           new CallReply(
               reply.toByteString(),
-              body instanceof CallReply own ? own.reason() : "",
+              "",
               body instanceof Figures figures ? figures.needed() : 0,
               body instanceof Figures figures ? figures.available() : 0,
               isRepeat));
@@ -289,6 +345,12 @@ record NaiveCalls(
 
     static Verdict rejected(Outcome outcome) {
       return new Verdict(outcome, Body.NONE);
+    }
+
+    static Verdict overLimit(long needed, long room) {
+      return new Verdict(
+          Outcome.RULE_FAILED,
+          new CallReply(ByteString.EMPTY, NaiveLimit.REASON, needed, room, false));
     }
 
     static Verdict unpriced(Detail refusal) {

@@ -85,6 +85,9 @@ final class NaiveGroup {
         && rules.quotes().lacksTimesOfDay()) {
       return Verdict.rejected("NO_SOURCE_TIME");
     }
+    if (next.getPositionLimitPercent() > 0 && next.getStartingCashCents() == 0) {
+      return Verdict.rejected("LIMIT_WITHOUT_CASH");
+    }
     settings = next.build();
     return Verdict.done(settings);
   }

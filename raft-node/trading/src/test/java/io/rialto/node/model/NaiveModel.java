@@ -1,5 +1,6 @@
 package io.rialto.node.model;
 
+import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.LogClock;
@@ -19,6 +20,7 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.Call;
+import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Figures;
@@ -33,6 +35,7 @@ import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -183,6 +186,10 @@ final class NaiveModel {
   Summary summary(String user) {
     NaiveAccount account = rules.accounts.get(user);
     return account == null ? null : settlement.settled(account).summary();
+  }
+
+  List<Transfer> transfers(String user) {
+    return receipts.transfers(user);
   }
 
   /** As a reader sees them, newest first. */
@@ -474,7 +481,8 @@ final class NaiveModel {
         now,
         number,
         !answer.reason().isEmpty()
-            ? NaiveCalls.Verdict.rejected(answer.reason()).body()
+            ? new CallReply(
+                ByteString.EMPTY, answer.reason(), answer.needed(), answer.available(), false)
             : new Figures(
                     answer.symbol(),
                     answer.priceCents(),

@@ -134,6 +134,10 @@ final class NaiveOrders {
           open.reservedShares(),
           account.availableShares(open.symbol()));
     }
+    long room = NaiveLimit.room(settings, account, open.symbol(), 0);
+    if (open.amountCents() > room) {
+      return Verdict.overLimit(open.amountCents(), room);
+    }
     if (waits
         && Stream.concat(Stream.of(open), account.openOrders.stream())
                 .map(each -> call.rules().quotes().key(each.symbol()))

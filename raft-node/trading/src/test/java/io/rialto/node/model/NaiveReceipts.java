@@ -14,9 +14,11 @@ import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Client ids, by docs/concepts/orders.md: one list of all orders, transfers and actions that are
@@ -31,6 +33,9 @@ final class NaiveReceipts {
   private long steadyMillis;
 
   long incarnation;
+
+  /** The ids of deposits. */
+  final Set<String> takenBack = new HashSet<>();
 
   NaiveReceipts(NaiveRules rules) {
     this.rules = rules;
@@ -88,6 +93,13 @@ final class NaiveReceipts {
         .toList();
   }
 
+  List<Transfer> transfers(String user) {
+    return newestFirst.stream()
+        .filter(kept -> kept.user.equals(user) && kept.made instanceof Transfer)
+        .map(kept -> (Transfer) now(kept, null))
+        .toList();
+  }
+
   List<Action> actions() {
     return newestFirst.stream()
         .filter(kept -> kept.made instanceof Action)
@@ -110,6 +122,9 @@ final class NaiveReceipts {
   private Message now(Kept kept, NaiveAccount account) {
     if (kept.made instanceof Action action) {
       return rules.actions.current(action);
+    }
+    if (kept.made instanceof Transfer transfer) {
+      return transfer.toBuilder().setTakenBack(takenBack.contains(transfer.getId())).build();
     }
     return account != null && kept.made instanceof Order order
         ? account.endedOrders.getOrDefault(order.getId(), order)

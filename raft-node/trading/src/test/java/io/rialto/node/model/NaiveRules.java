@@ -201,6 +201,10 @@ final class NaiveRules {
     if (available < command.amountCents()) {
       return Answer.lacking(Outcome.INSUFFICIENT_FUNDS, command.amountCents(), available);
     }
+    long room = NaiveLimit.room(group.settings, account, command.symbol(), 0);
+    if (shares * quote.priceCents() > room) {
+      return Answer.overLimit(shares * quote.priceCents(), room);
+    }
     return open(command, shares, quote, number, place);
   }
 
@@ -284,6 +288,10 @@ final class NaiveRules {
     long available = account.availableCents() + returned;
     if (available < command.amountCents()) {
       return Answer.lacking(Outcome.INSUFFICIENT_FUNDS, command.amountCents(), available);
+    }
+    long room = NaiveLimit.room(group.settings, account, command.symbol(), returned);
+    if (command.amountCents() > room) {
+      return Answer.overLimit(command.amountCents(), room);
     }
     account.standingBuys.put(command.symbol(), unarmed(SET_BUY_TRIGGER, command));
     audit.cash(number, command.user(), true, returned);

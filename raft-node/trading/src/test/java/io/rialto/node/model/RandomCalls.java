@@ -1,5 +1,6 @@
 package io.rialto.node.model;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.proto.calls.CorrectRankingRequest;
@@ -8,6 +9,7 @@ import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,6 +24,8 @@ final class RandomCalls {
 
   /** Only calls that this storage format has are drawn. */
   int format = 7;
+
+  Function<String, List<Transfer>> transfersOf = any -> List.of();
 
   private final Random random;
   private final Function<String, List<Order>> ordersOf;
@@ -66,6 +70,9 @@ final class RandomCalls {
           .setMarketOrderWaitMillis(of(60_000, 100_000_000))
           .setSourceDelayMillis(of(1_000, 20_000, 60_000, 1_800_000))
           .setPriceIntervalMillis(of(1_000, 20_000));
+      if (Feature.POSITION_LIMIT.isIn(format)) {
+        rules.setPositionLimitPercent(of(0, 1, 10, 10, 50, 1_000)).setContestName(of("", "Cup"));
+      }
       rules.getAllFields().keySet().stream()
           .filter(field -> random.nextInt(3) == 0)
           .forEach(rules::clearField);
@@ -128,6 +135,17 @@ final class RandomCalls {
 
   String clientId() {
     return "c" + random.nextInt(400);
+  }
+
+  String transferId() {
+    List<Transfer> transfers = transfersOf.apply(of(user, user, user, commands.user()));
+    if (random.nextInt(4) > 0) {
+      transfers =
+          transfers.stream().filter(transfer -> transfer.getType().equals("deposit")).toList();
+    }
+    return transfers.isEmpty()
+        ? "1-1-1"
+        : transfers.get(random.nextInt(Math.min(of(1, 1, 20), transfers.size()))).getId();
   }
 
   String orderId() {

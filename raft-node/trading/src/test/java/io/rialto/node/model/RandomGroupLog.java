@@ -14,6 +14,7 @@ import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
@@ -57,6 +58,7 @@ final class RandomGroupLog {
         new RandomCalls(
             random, new RandomCommands(random, seed % 4 == 3, seed % 5 != 4), both::orders);
     calls.commands.hasSpellings = true;
+    calls.transfersOf = both::transfers;
     upgradeIndex = seed % 4 == 2 ? 30 : 2;
   }
 
@@ -74,11 +76,11 @@ final class RandomGroupLog {
           index,
           1,
           life,
-          index == 1 ? calls.of(5, 6) : 7,
+          index == 1 ? calls.of(5, 6) : calls.format,
           null,
           "n1",
           calls.now,
-          List.of(),
+          index > 1 && calls.format > 7 ? List.of(new SymbolSetting.SwitchToExchange()) : List.of(),
           List.of());
     }
     if (index == ENTRIES) {

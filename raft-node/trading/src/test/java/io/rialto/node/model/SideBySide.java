@@ -33,10 +33,13 @@ import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.ListActionsRequest;
 import io.rialto.proto.calls.ListHaltsRequest;
+import io.rialto.proto.calls.ListTransfersRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferPage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,6 +153,20 @@ public final class SideBySide {
           status + " orders of " + user,
           expected.stream().filter(order -> order.getStatus().startsWith(status)).toList(),
           new Queries(rows).orders(user, status));
+    }
+    return expected;
+  }
+
+  /** The user's transfers, after comparing them with the model's. */
+  List<Transfer> transfers(String user) {
+    List<Transfer> expected = model.transfers(user);
+    if (!expected.isEmpty()) {
+      ListTransfersRequest all =
+          ListTransfersRequest.newBuilder().setUser(user).setLimit(1_000).build();
+      check(
+          "transfers of " + user,
+          expected,
+          new Queries(rows).ask(all, TransferPage.parser()).getTransfersList());
     }
     return expected;
   }
