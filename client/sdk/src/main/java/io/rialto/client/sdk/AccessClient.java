@@ -32,6 +32,7 @@ import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -197,11 +198,11 @@ public final class AccessClient implements AutoCloseable {
     wires.call(
         method,
         () -> sent,
-        new CodeReading<>(REPEATABLE.contains(method), ended),
+        new CodeReading<>(method, ended),
         options.deadlineNanos(),
         ended::complete);
     try {
-      return reply(method, ended.get());
+      return unlessGroupIsLost(method, request, reply(method, ended.get()));
     } catch (InterruptedException interrupted) {
       ended.cancel(false);
       Thread.currentThread().interrupt();
@@ -210,6 +211,20 @@ public final class AccessClient implements AutoCloseable {
     } catch (ExecutionException failed) {
       throw new IllegalStateException("a call ends, whatever happens", failed);
     }
+  }
+
+  /** A leader of 0.4.0 ignores an invitation's group, so the class would join without one. */
+  private <R extends Message> R unlessGroupIsLost(
+      MethodDescriptor<?, R> method, Object request, R reply) {
+    if (request instanceof CreateInvitationRequest asked
+        && reply instanceof InvitationReply made
+        && made.hasInvitation()
+        && !made.getInvitation().getGroup().equals(asked.getGroup())) {
+      // It only frees its place: nobody learns the secret, even if this fails.
+      revokeInvitation(made.getInvitation().getId());
+      return BeforeRoster.needsFormat(method, "a group");
+    }
+    return reply;
   }
 
   @SuppressWarnings("unchecked") // The copy is of the request's own class.
@@ -270,8 +285,18 @@ public final class AccessClient implements AutoCloseable {
    *
    * @param awaited cancelled when the caller has left: nothing is sent after that
    */
-  private record CodeReading<R extends Message>(boolean mayRepeat, Future<?> awaited)
+  private record CodeReading<R extends Message>(MethodDescriptor<?, R> method, Future<?> awaited)
       implements RetryingCall.Reading<R> {
+    @Override
+    public boolean mayRepeat() {
+      return REPEATABLE.contains(method);
+    }
+
+    @Override
+    public Optional<R> ifMethodIsMissing() {
+      return BeforeRoster.answer(method);
+    }
+
     @Override
     public long millisLeft() {
       return awaited.isCancelled() ? 0 : Long.MAX_VALUE;

@@ -138,7 +138,7 @@ final class Diagnosis implements ClientInterceptor {
   }
 
   /** A proxy's 404 has the same code, and may pass. */
-  private static boolean lacksMethod(Status status) {
+  static boolean lacksMethod(Status status) {
     return status.getCode() == Status.Code.UNIMPLEMENTED
         && String.valueOf(status.getDescription()).startsWith("Method not found");
   }
