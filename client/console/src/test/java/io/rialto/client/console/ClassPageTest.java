@@ -410,13 +410,13 @@ class ClassPageTest {
         async () => (await import('/review.js')).showReview(
           { side: 'BUY', symbol: 'AAPL', type: 'market', shares: 1, limit: '', expiresMillis: 0 })
         """);
-    assertThat(page.getByLabel("Confirm")).isEnabled();
+    assertThat(page.locator(".review .main")).isEnabled();
     HaltPage.Builder halts = HaltPage.newBuilder();
     halts.addHaltsBuilder().setSymbol("AAPL").setReason("move");
     replies.put("ListHalts", halts.build());
     page.evaluate("async () => (await import('/calls.js')).refresh()");
     assertThat(page.locator(".review")).containsText("halted");
-    assertThat(page.getByLabel("Confirm")).isDisabled();
+    assertThat(page.locator(".review .main")).isDisabled();
   }
 
   @Test

@@ -127,7 +127,8 @@ async function takeBack(student) {
     <ul class="names" aria-label="Deposits">${deposits.map(choice)}</ul>`;
   const chosen = await confirmed(`Take back a deposit from ${nameOf(student)}?`, body, "Take back");
   if (chosen === null) return;
-  await call("TakeBackDeposit", student.user, { id: chosen.id }, ORIGIN, ({ transfer }) => `${dollars(transfer.amountCents)} is taken back from ${nameOf(student)}.`);
+  const amount = dollars(deposits.find(({ id }) => id === chosen.id)?.amountCents ?? 0);
+  await call("TakeBackDeposit", student.user, { id: chosen.id }, ORIGIN, () => `${amount} is taken back from ${nameOf(student)}.`);
 }
 
 let isBusy = false;
