@@ -35,6 +35,7 @@ import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.calls.SplitWarning;
 import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
@@ -384,6 +385,44 @@ class ContestPageTest {
       assertThat(page.locator("tr:has(.you)")).containsText("103,300.00");
       checkScreen("after");
     }
+  }
+
+  @Test
+  void aSplitWarnsOfAnUnhaltedMoveBeforeItIsConfirmed() throws IOException {
+    SplitWarning.Builder warning = SplitWarning.newBuilder();
+    warning
+        .getBoughtAfterMoveBuilder()
+        .setTimeMillis(FRIDAY)
+        .setFromPriceCents(100_00)
+        .setToPriceCents(49_51);
+    replies.put("GetSplitWarning", warning.build());
+    visit("root", FRIDAY, 10, "#rules");
+
+    page.getByLabel("Symbol to split").fill("NVDA");
+    page.getByLabel("Ratio").fill("2:1");
+    page.keyboard().press("Enter");
+    assertThat(page.locator("dialog")).containsText("bought after the move from 100.00 to 49.51");
+    checkScreen("split-warning");
+    assertThat(node.requests).isEmpty();
+  }
+
+  @Test
+  void theValueChartLeavesOutClosingsFromBeforeAReset() throws IOException {
+    ValueHistory.Builder values = ValueHistory.newBuilder();
+    for (int resets = 0; resets < 2; resets++) {
+      values
+          .addValuesBuilder()
+          .setTimeMillis(NOW - (2 - resets) * DAY)
+          .getPortfolioBuilder()
+          .setValueCents(1_010_00)
+          .setResets(resets);
+    }
+    replies.put("ListValues", values.build());
+    replies.put(
+        "GetPortfolio", Portfolio.newBuilder().setValueCents(1_025_00).setResets(1).build());
+    openAccount(10, Rules.newBuilder().setOpensMillis(NOW - 4 * DAY));
+
+    assertThat(page.locator(".value-chart .range")).containsText("1 closing and now");
   }
 
   @Test

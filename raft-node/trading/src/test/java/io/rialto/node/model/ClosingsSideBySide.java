@@ -7,6 +7,7 @@ import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.Queries;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingValue;
 import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListValuesRequest;
@@ -15,9 +16,10 @@ import io.rialto.proto.calls.ValueHistory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Compares every read of closings with the model. */
-record ClosingsSideBySide(NaiveClosings model, Queries queries) {
+record ClosingsSideBySide(NaiveClosings model, ToLongFunction<String> resets, Queries queries) {
   /** The key of a header is 0 and the number, and other keys begin with the number. */
   static NaiveClosings.Deleted deleted(Changes changes, long number) {
     List<Boolean> isHeader = new ArrayList<>();
@@ -45,7 +47,8 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
     model.all.forEach(closing -> compare(closing, closing.number));
   }
 
-  void checkValues(String user) {
+  /** Returns whether a reset hides some of them. */
+  boolean checkValues(String user) {
     ValueHistory.Builder history = ValueHistory.newBuilder();
     for (NaiveClosing closing : model.all) {
       if (closing.isStored()) {
@@ -66,10 +69,18 @@ record ClosingsSideBySide(NaiveClosings model, Queries queries) {
         }
       }
     }
+    List<ClosingValue> all = history.build().getValuesList();
+    ClosingValue last = all.isEmpty() ? ClosingValue.getDefaultInstance() : all.get(all.size() - 1);
+    long shown = last.getFinal() ? last.getPortfolio().getResets() : resets.applyAsLong(user);
+    history.clearValues();
+    all.stream()
+        .filter(each -> each.getPortfolio().getResets() == shown)
+        .forEach(history::addValues);
     check(
         "values of " + user,
         history.build(),
         queries.ask(ListValuesRequest.newBuilder().setUser(user).build(), ValueHistory.parser()));
+    return history.getValuesCount() < all.size();
   }
 
   private ClosingPage compare(NaiveClosing closing, long askedNumber) {

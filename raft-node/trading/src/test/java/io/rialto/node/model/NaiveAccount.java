@@ -5,6 +5,7 @@ import io.rialto.node.machine.trading.Summary.HoldingLine;
 import io.rialto.node.machine.trading.Summary.PendingLine;
 import io.rialto.node.machine.trading.Summary.StandingLine;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
+import io.rialto.proto.calls.AccountActivity;
 import io.rialto.proto.calls.Order;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -75,6 +76,17 @@ final class NaiveAccount {
 
   boolean tracksCosts;
 
+  /** The log times of its fills since the last reset, and since the upgrade to format 10. */
+  final List<Long> trades = new ArrayList<>();
+
+  boolean hasAllTrades;
+
+  /** The log times of its resets in format 10. */
+  final List<Long> resets = new ArrayList<>();
+
+  /** The symbol of each buy that has filled. */
+  final List<String> purchases = new ArrayList<>();
+
   NaiveAccount(String user) {
     this.user = user;
   }
@@ -88,6 +100,9 @@ final class NaiveAccount {
     copy.gains.addAll(gains);
     copy.deposits = deposits == null ? null : new ArrayList<>(deposits);
     copy.tracksCosts = tracksCosts;
+    copy.trades.addAll(trades);
+    copy.hasAllTrades = hasAllTrades;
+    copy.resets.addAll(resets);
     shareMovements.forEach(
         (symbol, moved) -> copy.shareMovements.put(symbol, new ArrayList<>(moved)));
     copy.pendingBuys.addAll(pendingBuys);
@@ -126,6 +141,7 @@ final class NaiveAccount {
 
   /** Trading rules, "Cost basis". */
   void buyShares(String symbol, long shares, long paidCents) {
+    purchases.add(symbol);
     if (ownedShares(symbol) == 0) {
       unknownCosts.remove(symbol);
     }
@@ -220,6 +236,16 @@ final class NaiveAccount {
             .filter(order -> order.symbol().equals(symbol))
             .mapToLong(PendingOrder::shares)
             .sum();
+  }
+
+  AccountActivity activity(boolean isFormatTen) {
+    AccountActivity.Builder activity =
+        AccountActivity.newBuilder().setUser(user).setStocks(heldSymbols().size());
+    if (isFormatTen) {
+      trades.forEach(activity::setLastTradeMillis);
+      resets.forEach(activity::setResetMillis);
+    }
+    return (hasAllTrades ? activity.setTrades(trades.size()) : activity).build();
   }
 
   Summary summary() {

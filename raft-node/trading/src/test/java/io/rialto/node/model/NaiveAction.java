@@ -18,7 +18,7 @@ final class NaiveAction {
 
   NaiveAction(NaiveRules rules, Action begun, long number) {
     this.rules = rules;
-    this.begun = begun;
+    this.begun = begun.toBuilder().clearBoughtAfterMove().build();
     this.number = number;
     progress = begun.toBuilder();
   }
@@ -73,6 +73,11 @@ final class NaiveAction {
     audit.adjustment(number, account.user(), begun, "", 0, starting - account.moneyCents());
     account.movements.clear();
     account.gains.clear();
+    account.trades.clear();
+    if (rules.isFormatTen) {
+      account.hasAllTrades = true;
+      account.resets.add(audit.now());
+    }
     account.transfers.clear();
     account.deposits = new ArrayList<>();
     account.deposit(starting);

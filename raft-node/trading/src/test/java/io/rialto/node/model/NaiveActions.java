@@ -159,6 +159,9 @@ final class NaiveActions {
         .isPresent()) {
       verdict = Verdict.rejected("FINAL_PRICE_KNOWN");
     }
+    if (action.getType().equals("split")) {
+      rules.holders.warning(action.getSymbol()).ifPresent(action::setBoughtAfterMove);
+    }
     action.setId(call.id()).setCreatedMillis(call.now());
     if (verdict.outcome() == Outcome.OK) {
       all.add(new NaiveAction(rules, action.setStatus("running").build(), call.number()));

@@ -51,6 +51,7 @@ final class NaiveFiring {
     account.standingBuys.remove(order.symbol());
     account.movements.add(-paid);
     account.buyShares(order.symbol(), shares, paid);
+    account.trades.add(audit.now());
     audit.bought.add(order.symbol());
     long number = order.arming().number();
     audit.system(number, SET_BUY_TRIGGER, order.user(), order.symbol(), paid);
@@ -69,6 +70,7 @@ final class NaiveFiring {
     account.standingSells.remove(order.symbol());
     account.movements.add(received);
     account.sellShares(order.symbol(), order.arming().shares(), received);
+    account.trades.add(audit.now());
     audit.sold.add(order.symbol());
     long number = order.arming().number();
     audit.system(number, SET_SELL_TRIGGER, order.user(), order.symbol(), received);

@@ -99,7 +99,10 @@ final class NaiveHalts {
     boolean moves = isMove(from, to);
     if (counts && of(symbol).getReason().equals("move")) {
       begun(symbol, audit).setToPriceCents(to);
-    } else if (counts && moves && !of(symbol).getReason().equals("delisted")) {
+    } else if (counts
+        && moves
+        && !of(symbol).getReason().equals("delisted")
+        && (isHalted(symbol) || !rules.holders.spares(symbol, from, to))) {
       audit.halt(
           number,
           begun(symbol, audit)
@@ -199,6 +202,7 @@ final class NaiveHalts {
   void begin(NaiveCalls call, Action action, long expected) {
     String symbol = action.getSymbol();
     rules.closings.actionBegins(action, expected);
+    rules.holders.actionBegins(symbol);
     shared(symbol).previous = new Price(expected, 0);
     rules.quotes().cuts.put(canonical(symbol), call.now());
     String ofSplit = of(symbol).getReason().equals("administrator") ? "administrator" : "split";

@@ -30,6 +30,7 @@ import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.proto.calls.AccountActivity;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
@@ -64,6 +65,7 @@ final class NaiveModel {
   private final NaiveSettlement settlement;
   private final NaiveSessions sessions;
   private final NaiveUsers users = new NaiveUsers(name -> rules.accounts.containsKey(name));
+  private final int settledPerEntryMax;
   private boolean started;
   private long now;
 
@@ -75,6 +77,7 @@ final class NaiveModel {
   private NaiveAudit audit;
 
   NaiveModel(MachineLimits limits) {
+    settledPerEntryMax = limits.settledPerEntryMax();
     settlement = new NaiveSettlement(rules, limits.settledPerEntryMax());
     sessions = new NaiveSessions(limits, outcome -> reply(Answer.rejected(outcome), 0));
   }
@@ -112,8 +115,12 @@ final class NaiveModel {
       rules.quotes().mergeSpellings();
     }
     rules.isFormatNine |= entry.rowForm() >= 9;
+    if (entry.rowForm() >= 10 && !rules.isFormatTen) {
+      rules.beginFormatTen();
+    }
     sessions.pass(now);
     rules.pass(now, audit);
+    rules.holders.beginEntry(settledPerEntryMax);
     settlement.pass(now, audit);
     List<AcceptedQuote> accepted = new ArrayList<>();
     reservedNumbers.clear();
@@ -157,6 +164,21 @@ final class NaiveModel {
             account ->
                 NaivePortfolio.of(settlement.settled(account), rules.halts, rules.halts::price))
         .toList();
+  }
+
+  /** Everyone's, by name. */
+  List<AccountActivity> activity() {
+    return rules.accounts.values().stream()
+        .map(account -> settlement.settled(account).activity(rules.isFormatTen))
+        .toList();
+  }
+
+  boolean isMoreDue() {
+    return settlement.moreIsDue();
+  }
+
+  long resets(String user) {
+    return rules.accounts.get(user).resets.size();
   }
 
   NaiveClosings closings() {

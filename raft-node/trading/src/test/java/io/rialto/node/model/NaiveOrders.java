@@ -317,9 +317,11 @@ final class NaiveOrders {
     account.movements.add(buys ? -cents : cents);
     if (buys) {
       account.buyShares(open.symbol(), order.getShares(), cents);
+      account.trades.add(audit.now());
       audit.bought.add(open.symbol());
     } else {
       account.sellShares(open.symbol(), order.getShares(), cents);
+      account.trades.add(audit.now());
       audit.sold.add(open.symbol());
     }
     audit.system(

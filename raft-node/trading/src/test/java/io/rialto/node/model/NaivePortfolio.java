@@ -31,6 +31,7 @@ final class NaivePortfolio {
         Portfolio.newBuilder()
             .setUser(account.user())
             .setCashCents(account.moneyCents())
+            .setResets(account.resets.size())
             .addAllPositions(positions);
     positions.stream()
         .filter(Position::hasPriceCents)
@@ -110,6 +111,7 @@ final class NaivePortfolio {
     RankedAccount before =
         earlier.stream()
             .filter(each -> each.getPortfolio().getUser().equals(now.getUser()))
+            .filter(each -> each.getPortfolio().getResets() == now.getResets())
             .findAny()
             .orElse(RankedAccount.getDefaultInstance());
     Portfolio then = before.getPortfolio();

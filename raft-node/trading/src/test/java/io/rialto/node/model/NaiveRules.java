@@ -32,11 +32,13 @@ final class NaiveRules {
   private final NaiveQuotes quotes = new NaiveQuotes();
   final NaiveGroup group = new NaiveGroup(this);
   final NaiveHalts halts = new NaiveHalts(this);
+  final NaiveHolders holders = new NaiveHolders(this);
   final NaiveActions actions = new NaiveActions(this);
   final NaiveClosings closings = new NaiveClosings(this);
   boolean isFormatSeven;
   boolean isFormatEight;
   boolean isFormatNine;
+  boolean isFormatTen;
 
   /** Trading rules, "Audit log": the state machine's own running number. */
   long nextOwnNumber = 1_000_000_000_000L;
@@ -57,6 +59,12 @@ final class NaiveRules {
   void beginFormatSix() {
     isFormatSix = true;
     accounts.values().forEach(account -> account.tracksCosts = true);
+  }
+
+  /** Earlier trades are not counted. */
+  void beginFormatTen() {
+    isFormatTen = true;
+    accounts.values().forEach(account -> account.trades.clear());
   }
 
   /** A new entry: log time passes. */
@@ -169,6 +177,7 @@ final class NaiveRules {
     NaiveAccount account = accounts.computeIfAbsent(user, NaiveAccount::new);
     if (isNew) {
       account.tracksCosts = isFormatSix;
+      account.hasAllTrades = isFormatTen;
       account.deposits = isFormatSeven ? new ArrayList<>() : null;
     }
     account.deposit(cents);
@@ -252,6 +261,7 @@ final class NaiveRules {
     account.pendingBuys.remove(order);
     account.movements.add(-order.worthCents());
     account.buyShares(order.symbol(), order.shares(), order.worthCents());
+    account.trades.add(audit.now());
     audit.bought.add(order.symbol());
     audit.cash(number, order.user(), false, order.worthCents());
     return Answer.closed(order);
@@ -268,6 +278,7 @@ final class NaiveRules {
     account.pendingSells.remove(order);
     account.movements.add(order.worthCents());
     account.sellShares(order.symbol(), order.shares(), order.worthCents());
+    account.trades.add(audit.now());
     audit.sold.add(order.symbol());
     audit.cash(number, order.user(), true, order.worthCents());
     return Answer.closed(order);

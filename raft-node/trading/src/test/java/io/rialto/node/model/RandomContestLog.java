@@ -50,6 +50,9 @@ public final class RandomContestLog {
   private final RandomCalls calls;
   private final int upgradeIndex;
 
+  /** Where format 10 comes, if it does. */
+  private final int lastUpgradeIndex;
+
   /** What the newest closing is doing when format 9 comes; empty for anything. */
   private final String secondUpgrade;
 
@@ -60,6 +63,7 @@ public final class RandomContestLog {
     group.hasTestCalls = false;
     calls = group.calls;
     upgradeIndex = seed % 2 == 0 ? 70 : 4;
+    lastUpgradeIndex = lastFormat < 10 ? Integer.MAX_VALUE : upgradeIndex + 1 + seed % 3 * 30;
     secondUpgrade = lastFormat < 9 ? "never" : SECOND_UPGRADES.get(seed % SECOND_UPGRADES.size());
   }
 
@@ -92,6 +96,8 @@ public final class RandomContestLog {
     if (plain.index() == upgradeIndex) {
       calls.format = 8;
       facts.add(new SymbolSetting.SwitchToExchange());
+    } else if (plain.index() >= lastUpgradeIndex) {
+      calls.format = 10;
     } else if (stateOf(newest).startsWith(secondUpgrade)
         && (!newest.getStatus().equals("pricing") || random.nextInt(15) == 0)) {
       calls.format = 9;

@@ -24,14 +24,17 @@ import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Queries;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.proto.calls.AccountActivity;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionPage;
+import io.rialto.proto.calls.ActivityPage;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.GetRulesRequest;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.ListActionsRequest;
+import io.rialto.proto.calls.ListActivityRequest;
 import io.rialto.proto.calls.ListHaltsRequest;
 import io.rialto.proto.calls.ListTransfersRequest;
 import io.rialto.proto.calls.Order;
@@ -52,6 +55,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * The machine and the model, fed with the same entries, and a second machine that starts anew from
@@ -177,7 +181,7 @@ public final class SideBySide {
   }
 
   ClosingsSideBySide closings() {
-    return new ClosingsSideBySide(model.closings(), new Queries(rows));
+    return new ClosingsSideBySide(model.closings(), model::resets, new Queries(rows));
   }
 
   /** What the last entry and the reads after it have met, by name. */
@@ -208,6 +212,18 @@ public final class SideBySide {
         new Queries(rows)
             .ask(ListActionsRequest.newBuilder().setLimit(1_000).build(), ActionPage.parser())
             .getActionsList());
+    return expected;
+  }
+
+  /** A fill that is still due has no log time yet, so those are compared only if none is. */
+  List<AccountActivity> activity() {
+    UnaryOperator<AccountActivity> comparable =
+        each -> model.isMoreDue() ? each.toBuilder().clearLastTradeMillis().build() : each;
+    List<AccountActivity> expected = model.activity().stream().map(comparable).toList();
+    ActivityPage page =
+        new Queries(rows)
+            .ask(ListActivityRequest.newBuilder().setLimit(1_000).build(), ActivityPage.parser());
+    check("activity", expected, page.getAccountsList().stream().map(comparable).toList());
     return expected;
   }
 
