@@ -571,7 +571,7 @@
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
-      <!-- Commons CSV: quoted values in workload files that spreadsheets have written. -->
+      <!-- Commons CSV: quoted values in workload files and rosters that spreadsheets have written. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>

@@ -28,6 +28,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
     <!-- Replies of machines that are plugged in, as JSON. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>

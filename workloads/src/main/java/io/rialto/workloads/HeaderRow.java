@@ -1,5 +1,7 @@
 package io.rialto.workloads;
 
+import io.rialto.client.cli.sheet.MalformedException;
+import io.rialto.client.cli.sheet.SeparatedValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

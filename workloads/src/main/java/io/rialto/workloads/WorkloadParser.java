@@ -1,5 +1,7 @@
 package io.rialto.workloads;
 
+import io.rialto.client.cli.sheet.MalformedException;
+import io.rialto.client.cli.sheet.SeparatedValues;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.shape.SymbolRules;

@@ -1,5 +1,7 @@
 package io.rialto.workloads;
 
+import io.rialto.client.cli.sheet.FileForm;
+import io.rialto.client.cli.sheet.MalformedException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -194,7 +196,11 @@ public final class WorkloadReader implements WorkloadSource {
               .get();
       fillHead();
     }
-    FileForm.refuseSpreadsheet(buffer, filled);
+    if (FileForm.isSpreadsheet(buffer, filled)) {
+      throw new IOException(
+          "the workload is a ZIP archive or a binary spreadsheet, not text:"
+              + " unpack it, or save the sheet as CSV");
+    }
     lineEnd = FileForm.lineEnd(buffer, filled);
   }
 

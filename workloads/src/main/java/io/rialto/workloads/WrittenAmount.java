@@ -1,5 +1,6 @@
 package io.rialto.workloads;
 
+import io.rialto.client.cli.sheet.MalformedException;
 import io.rialto.proto.shape.Money;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;

@@ -1,9 +1,10 @@
-package io.rialto.workloads;
+package io.rialto.client.cli.sheet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -17,14 +18,17 @@ import org.apache.commons.csv.CSVRecord;
  *
  * @param values at least one; the command's name comes first
  */
-record SeparatedValues(char separator, List<String> values) {
+public record SeparatedValues(char separator, List<String> values) {
 
-  static SeparatedValues of(String line) throws MalformedException {
+  private static final String BAD_QUOTES =
+      "a quote is not closed, or a value goes on behind its quotes";
+
+  public static SeparatedValues of(String line) throws MalformedException {
     return of(line, separatorOf(line));
   }
 
   /** For a line whose first value may be other than a command's name. */
-  static SeparatedValues of(String line, char separator) throws MalformedException {
+  public static SeparatedValues of(String line, char separator) throws MalformedException {
     if (line.indexOf('"') < 0) {
       return new SeparatedValues(separator, plain(line, separator));
     }
@@ -32,6 +36,30 @@ record SeparatedValues(char separator, List<String> values) {
     // A spreadsheet that took the whole line for one value put it into quotes.
     boolean isWholeLine = values.size() == 1 && values.get(0).length() < line.length();
     return isWholeLine ? of(values.get(0)) : new SeparatedValues(separator, values);
+  }
+
+  /**
+   * Visits the rows of a whole text, each with the number of its first line. A quoted value may
+   * have several lines.
+   *
+   * @throws MalformedException naming the line, after the rows above it were visited
+   */
+  public static void forEachRow(String text, char separator, ObjIntConsumer<List<String>> visitor)
+      throws MalformedException {
+    int line = 1;
+    try (CSVParser parser =
+        CSVParser.parse(text, format(separator).setIgnoreEmptyLines(false).get())) {
+      for (CSVRecord row : parser) {
+        visitor.accept(row.toList(), line);
+        line = (int) parser.getCurrentLineNumber() + 1;
+      }
+    } catch (IOException | UncheckedIOException unfinished) {
+      throw new MalformedException("line " + line + ": " + BAD_QUOTES);
+    }
+  }
+
+  private static CSVFormat.Builder format(char separator) {
+    return CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true);
   }
 
   private static char separatorOf(String line) {
@@ -82,9 +110,7 @@ record SeparatedValues(char separator, List<String> values) {
   }
 
   private static List<String> quoted(String line, char separator) throws MalformedException {
-    CSVFormat format =
-        CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true).get();
-    try (CSVParser parser = CSVParser.parse(line, format)) {
+    try (CSVParser parser = CSVParser.parse(line, format(separator).get())) {
       List<CSVRecord> records = parser.getRecords();
       if (records.size() == 1) {
         return records.get(0).toList();
@@ -92,6 +118,6 @@ record SeparatedValues(char separator, List<String> values) {
     } catch (IOException | UncheckedIOException unfinished) {
       // Said below, in words that need no knowledge of the library.
     }
-    throw new MalformedException("a quote is not closed, or a value goes on behind its quotes");
+    throw new MalformedException(BAD_QUOTES);
   }
 }

@@ -1,15 +1,14 @@
-package io.rialto.workloads;
+package io.rialto.client.cli.sheet;
 
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** What a file's first bytes say about how the rest is to be read. */
-final class FileForm {
+public final class FileForm {
 
   /** So many bytes are enough to tell. */
-  static final int HEAD_BYTES = 4;
+  public static final int HEAD_BYTES = 4;
 
   private static final int GZIP = 0x1f8b;
   private static final int MARK_BIG_END_FIRST = 0xfeff;
@@ -19,12 +18,12 @@ final class FileForm {
 
   private FileForm() {}
 
-  static boolean isGzip(byte[] head, int length) {
+  public static boolean isGzip(byte[] head, int length) {
     return length >= 2 && number(head, 2) == GZIP;
   }
 
-  /** UTF-16, with its mark or without: the first character of a workload is ASCII. */
-  static Optional<Charset> utf16(byte[] head, int length) {
+  /** UTF-16, with its mark, or without one if the first character is in Latin-1. */
+  public static Optional<Charset> utf16(byte[] head, int length) {
     if (length < 2) {
       return Optional.empty();
     }
@@ -38,20 +37,14 @@ final class FileForm {
     return Optional.empty();
   }
 
-  /**
-   * @throws IOException if it is a spreadsheet in its program's own form
-   */
-  static void refuseSpreadsheet(byte[] head, int length) throws IOException {
-    if (length >= HEAD_BYTES
-        && (number(head, HEAD_BYTES) == ZIP || number(head, HEAD_BYTES) == COMPOUND_FILE)) {
-      throw new IOException(
-          "the workload is a ZIP archive or a binary spreadsheet, not text:"
-              + " unpack it, or save the sheet as CSV");
-    }
+  /** Whether it is a ZIP archive, or a spreadsheet in its program's own form. */
+  public static boolean isSpreadsheet(byte[] head, int length) {
+    return length >= HEAD_BYTES
+        && (number(head, HEAD_BYTES) == ZIP || number(head, HEAD_BYTES) == COMPOUND_FILE);
   }
 
   /** A carriage return where no line feed stands, else a line feed. */
-  static byte lineEnd(byte[] text, int length) {
+  public static byte lineEnd(byte[] text, int length) {
     boolean returns = false;
     for (int i = 0; i < length; i++) {
       if (text[i] == '\n') {

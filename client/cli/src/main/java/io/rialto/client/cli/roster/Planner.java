@@ -1,0 +1,210 @@
+package io.rialto.client.cli.roster;
+
+import io.rialto.client.cli.roster.Matches.Key;
+import io.rialto.client.cli.roster.Plan.Status;
+import io.rialto.client.cli.roster.Plan.Step;
+import io.rialto.client.cli.roster.Roster.Row;
+import io.rialto.proto.roster.ImportedAs;
+import io.rialto.proto.roster.Student;
+import io.rialto.proto.roster.StudentChange;
+import io.rialto.proto.roster.StudentDetails;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Plans an import, as a pure function. After some of a plan's steps have been applied in order,
+ * planning again with the same choices gives the remaining ones, so an import can always be
+ * repeated.
+ */
+public final class Planner {
+  private final Choices choices;
+  private final Matches matches;
+  private final Logins logins;
+  private final Map<Key, Integer> occurrences = new HashMap<>();
+  private final Set<String> chosen = new HashSet<>();
+
+  private Planner(List<Row> rows, List<Student> users, Choices choices) {
+    this.choices = choices;
+    matches =
+        new Matches(
+            rows.stream().filter(row -> !choices.skipped().contains(row.line())).toList(), users);
+    logins = new Logins(choices.seed());
+    rows.forEach(row -> logins.reserve(row.login()));
+    for (Student user : users) {
+      logins.reserve(user.getUser());
+      occurrences.merge(Key.of(user), user.getImportedAs().getOccurrence(), Math::max);
+    }
+  }
+
+  /**
+   * @param users all of the cluster
+   * @throws RosterException for a decision that cannot be followed
+   */
+  public static Plan plan(Roster roster, List<Student> users, Choices choices) {
+    Set<Integer> open =
+        roster.rows().stream().map(Row::line).collect(Collectors.toCollection(HashSet::new));
+    for (int line :
+        Stream.of(choices.same().keySet(), choices.added(), choices.skipped())
+            .flatMap(Set::stream)
+            .toList()) {
+      if (!open.remove(line)) {
+        throw new RosterException(line, "it has no student, or two decisions");
+      }
+    }
+    Planner planner = new Planner(roster.rows(), users, choices);
+    List<Step> steps = new ArrayList<>();
+    roster.rows().forEach(row -> steps.add(planner.step(row)));
+    return new Plan(List.copyOf(steps), roster.notes(), choices.seed());
+  }
+
+  private Step step(Row row) {
+    Optional<Student> match = matches.of(row);
+    String same = choices.same().get(row.line());
+    if (match.isPresent()) {
+      if (same != null && !same.equalsIgnoreCase(match.get().getUser())) {
+        throw new RosterException(
+            row.line(), "it matches " + match.get().getUser() + ", and not " + same);
+      }
+      return update(row, match.get(), List.of());
+    }
+    List<Student> candidates = matches.candidates(row);
+    if (choices.skipped().contains(row.line())) {
+      return new Step(row.line(), Status.SKIPPED, asWritten(row).build(), List.of(), candidates);
+    }
+    if (same != null) {
+      return update(row, chosen(row, same), candidates);
+    }
+    List<String> doubts = doubts(row, candidates);
+    if (!doubts.isEmpty() && !choices.added().contains(row.line())) {
+      return new Step(row.line(), Status.UNDECIDED, asWritten(row).build(), doubts, candidates);
+    }
+    return create(row, candidates);
+  }
+
+  private List<String> doubts(Row row, List<Student> candidates) {
+    List<String> doubts = new ArrayList<>();
+    if (matches.isTaken(row.login())) {
+      doubts.add("the login " + row.login() + " is taken, or looks like one that is");
+    }
+    matches.holder(row.number()).ifPresent(user -> doubts.add(user.getUser() + " has this number"));
+    for (Student user : candidates) {
+      StudentDetails details = user.getDetails();
+      String known =
+          Stream.of(
+                  details.getName(),
+                  details.getNumber(),
+                  details.getGroup(),
+                  user.hasImportedAs() ? "" : "not imported")
+              .filter(text -> !text.isEmpty())
+              .collect(Collectors.joining(", "));
+      doubts.add("may be " + user.getUser() + " (" + known + ")");
+    }
+    return doubts;
+  }
+
+  private Student chosen(Row row, String login) {
+    Student user =
+        matches
+            .user(login)
+            .filter(Matches::isTrader)
+            .orElseThrow(() -> new RosterException(row.line(), "there is no trader " + login));
+    if (!matches.isFree(user) || !chosen.add(user.getUser())) {
+      throw new RosterException(row.line(), "another line is " + login + " already");
+    }
+    requireFreeNumber(row, user.getUser());
+    return user;
+  }
+
+  private void requireFreeNumber(Row row, String login) {
+    String holder = matches.holder(row.number()).map(Student::getUser).orElse(login);
+    if (!holder.equals(login)) {
+      throw new RosterException(
+          row.line(), holder + " has this number: choose that user, or skip the line");
+    }
+  }
+
+  private static StudentChange.Builder asWritten(Row row) {
+    return StudentChange.newBuilder()
+        .setDetails(
+            StudentDetails.newBuilder()
+                .setName(row.name())
+                .setNumber(row.number())
+                .setGroup(row.group()));
+  }
+
+  private Step create(Row row, List<Student> candidates) {
+    requireFreeNumber(row, "");
+    String login =
+        row.login().isEmpty() || matches.isTaken(row.login()) ? logins.propose(row) : row.login();
+    List<String> remarks = new ArrayList<>();
+    if (Logins.reveals(login, row)) {
+      remarks.add("the ranking shows this login, which has the real name or number in it");
+    }
+    if (row.name().contains("?")) {
+      remarks.add("the name may have lost letters: save the sheet as CSV UTF-8");
+    }
+    StudentChange change =
+        asWritten(row)
+            .setUser(login)
+            .setIsNew(true)
+            .setImportedAs(next(row.name(), row.group()))
+            .build();
+    return new Step(row.line(), Status.NEW, change, remarks, candidates);
+  }
+
+  private ImportedAs next(String name, String group) {
+    int occurrence = occurrences.merge(Key.of(name, group), 1, Integer::sum);
+    return ImportedAs.newBuilder().setName(name).setGroup(group).setOccurrence(occurrence).build();
+  }
+
+  /** Only a value that differs from the one imported before replaces the teacher's edit. */
+  private Step update(Row row, Student user, List<Student> candidates) {
+    ImportedAs before = user.getImportedAs();
+    StudentDetails stored = user.getDetails();
+    String group = row.group().isEmpty() ? before.getGroup() : row.group();
+    StudentDetails details =
+        StudentDetails.newBuilder()
+            .setName(row.name().equals(before.getName()) ? stored.getName() : row.name())
+            .setNumber(row.number().isEmpty() ? stored.getNumber() : row.number())
+            .setGroup(group.equals(before.getGroup()) ? stored.getGroup() : group)
+            .build();
+    ImportedAs after =
+        Key.of(user).equals(Key.of(row.name(), group))
+            ? before.toBuilder().setName(row.name()).setGroup(group).build()
+            : next(row.name(), group);
+    StudentChange.Builder change =
+        StudentChange.newBuilder().setUser(user.getUser()).setDetails(details).setImportedAs(after);
+    boolean changes = !details.equals(stored) || !after.equals(before);
+    List<String> remarks = new ArrayList<>();
+    if (changes && !Matches.isTrader(user)) {
+      remarks.add("only traders are changed");
+      return new Step(
+          row.line(), Status.UNCHANGED, change.setDetails(stored).build(), remarks, candidates);
+    }
+    remark(remarks, "name", stored.getName(), details.getName());
+    remark(remarks, "number", stored.getNumber(), details.getNumber());
+    remark(remarks, "group", stored.getGroup(), details.getGroup());
+    if (!row.login().isEmpty() && !row.login().equalsIgnoreCase(user.getUser())) {
+      remarks.add("the login stays, and does not become " + row.login());
+    }
+    return new Step(
+        row.line(),
+        changes ? Status.CHANGED : Status.UNCHANGED,
+        change.build(),
+        remarks,
+        candidates);
+  }
+
+  private static void remark(List<String> remarks, String field, String before, String after) {
+    if (!before.equals(after)) {
+      remarks.add("the " + field + " was " + (before.isEmpty() ? "empty" : before));
+    }
+  }
+}
