@@ -49,6 +49,7 @@ class LimitsReferenceTest {
           Map.entry("Orders, transfers and events", "io.rialto.node.machine.trading.MachineLimits"),
           Map.entry("Nodes", "io.rialto.node.ops.Limits"),
           Map.entry("Console", "io.rialto.client.console.ops.ConsoleLimits"),
+          Map.entry("Rosters", "io.rialto.client.cli.roster.RosterLimits"),
           Map.entry("Workloads", "io.rialto.workloads.WorkloadLimits"),
           Map.entry("Local clusters", "io.rialto.admin.cluster.ClusterLimits"),
           Map.entry("Java SDK", "io.rialto.client.sdk.ClientLimits"),

@@ -104,8 +104,13 @@ abstract class AccessCall {
     return place.logins();
   }
 
-  String consoleUrl() throws IOException {
-    return place.consoleUrl();
+  /** The value of {@code --url}, or if that is null the cluster's own console. */
+  String consoleUrl(String url) throws IOException {
+    if (url == null) {
+      return place.consoleUrl();
+    }
+    ConsoleUrl given = ConsoleUrl.of("--url", url);
+    return given.origin() + given.path();
   }
 
   String whose() {

@@ -12,7 +12,12 @@ import picocli.CommandLine.Spec;
     description =
         "Manages a class of students. For administrators; needs authentication and storage format"
             + " 10.",
-    subcommands = {ClassListVerb.class, ClassEditVerb.class})
+    subcommands = {
+      ClassImportVerb.class,
+      ClassCardsVerb.class,
+      ClassListVerb.class,
+      ClassEditVerb.class
+    })
 final class ClassVerb implements Runnable {
   @Spec private CommandSpec spec;
 

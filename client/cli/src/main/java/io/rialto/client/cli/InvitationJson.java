@@ -40,6 +40,7 @@ public final class InvitationJson {
         .put("createdBy", invitation.getCreatedBy())
         .put("createdAt", invitation.getCreatedMillis())
         .put("expiresAt", invitation.getEndMillis())
-        .put("status", invitation.getStatus());
+        .put("status", invitation.getStatus())
+        .put("group", invitation.getGroup());
   }
 }

@@ -58,6 +58,13 @@ final class InvitationsVerb implements Runnable {
     private String expiresIn;
 
     @Option(
+        names = "--group",
+        paramLabel = "GROUP",
+        description =
+            "The group of those who sign up, such as \"Period 3\". Needs storage format 10.")
+    private String group = "";
+
+    @Option(
         names = "--url",
         paramLabel = "URL",
         description = "Where they reach the console (default: the console of cluster up).")
@@ -73,8 +80,8 @@ final class InvitationsVerb implements Runnable {
           DurationText.parse(expiresIn)
               .orElseThrow(
                   () -> new IllegalArgumentException("--expires-in is a time such as 2h or 7d"));
-      String address = address();
-      InvitationReply reply = client.createInvitation(seats, life);
+      String address = consoleUrl(url);
+      InvitationReply reply = client.createInvitation(seats, life, group.strip());
       if (reply.getCode() == ResultCode.OK && address.isEmpty()) {
         console.complain("invitations create: put the console's address before the #");
       }
@@ -86,14 +93,6 @@ final class InvitationsVerb implements Runnable {
                 + reply.getInvitation().getId());
       }
       return exitCode;
-    }
-
-    private String address() throws IOException {
-      if (url == null) {
-        return consoleUrl();
-      }
-      ConsoleUrl given = ConsoleUrl.of("--url", url);
-      return given.origin() + given.path();
     }
   }
 
@@ -122,12 +121,13 @@ final class InvitationsVerb implements Runnable {
         lines.add(
             String.format(
                 Locale.ROOT,
-                "%s  %-7s  until %s  %d of %d seats taken",
+                "%s  %-7s  until %s  %d of %d seats taken%s",
                 invitation.getId(),
                 invitation.getStatus(),
                 Moments.dateTime(invitation.getEndMillis()),
                 invitation.getSeatsTaken(),
-                invitation.getSeats()));
+                invitation.getSeats(),
+                invitation.getGroup().isEmpty() ? "" : "  " + invitation.getGroup()));
       }
       return lines.toString();
     }

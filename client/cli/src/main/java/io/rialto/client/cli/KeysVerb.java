@@ -35,7 +35,7 @@ final class KeysVerb implements Runnable {
 
   abstract static class KeyCall extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print the reply as JSON.")
-    private boolean json;
+    boolean json;
 
     int print(Console console, ResultCode code, ObjectNode reply, String done) {
       if (!json) {

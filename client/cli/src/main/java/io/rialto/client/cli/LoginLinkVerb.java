@@ -36,7 +36,7 @@ final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
     if (KeptOutput.isJournal()) {
       throw new IOException("a login link is not written to the journal: run this in a terminal");
     }
-    String address = address();
+    String address = consoleUrl(url);
     LoginLinkReply reply =
         client.call(
             LoginLinksGrpc.getCreateLoginLinkMethod(), CreateLoginLinkRequest.getDefaultInstance());
@@ -49,13 +49,5 @@ final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
             ? "a login link needs storage format 10, which these nodes do not have"
             : reply.getMessage();
     return tell(console, reply.getCode(), message, ConsoleUrl.login(address, reply.getSecret()));
-  }
-
-  private String address() throws IOException {
-    if (url == null) {
-      return consoleUrl();
-    }
-    ConsoleUrl given = ConsoleUrl.of("--url", url);
-    return given.origin() + given.path();
   }
 }

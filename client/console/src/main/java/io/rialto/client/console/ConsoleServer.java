@@ -6,6 +6,7 @@ import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.ClassCalls;
 import io.rialto.client.console.access.InvitationCalls;
 import io.rialto.client.console.access.KnownBrowsers;
+import io.rialto.client.console.access.RosterCalls;
 import io.rialto.client.console.access.SetupCall;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
@@ -246,6 +247,7 @@ public final class ConsoleServer implements AutoCloseable {
     calls.putAll(new InvitationCalls(visitors, options.proxy().publicUrl()).all());
     calls.putAll(new UserCalls(visitors).all());
     calls.putAll(new ClassCalls(visitors).all());
+    calls.putAll(new RosterCalls(visitors, options.proxy().publicUrl()).all());
     calls.putAll(new TradeCalls(visitors).all());
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());
     calls.putAll(playground.all());

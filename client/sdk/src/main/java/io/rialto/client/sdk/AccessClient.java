@@ -147,11 +147,17 @@ public final class AccessClient implements AutoCloseable {
    * After {@link ResultCode#UNKNOWN_OUTCOME}, create another one: nobody knows the first secret.
    */
   public InvitationReply createInvitation(int seats, Duration life) {
+    return createInvitation(seats, life, "");
+  }
+
+  /** The same for a group, such as "Period 3". One that is not empty needs storage format 10. */
+  public InvitationReply createInvitation(int seats, Duration life, String group) {
     return call(
         InvitationsGrpc.getCreateInvitationMethod(),
         CreateInvitationRequest.newBuilder()
             .setSeats(seats)
             .setLifeMillis(life.toMillis())
+            .setGroup(group)
             .build());
   }
 

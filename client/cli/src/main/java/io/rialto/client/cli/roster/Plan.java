@@ -39,7 +39,7 @@ public record Plan(List<Step> steps, List<String> notes, long seed) {
       List<String> remarks,
       List<Student> candidates) {
 
-    boolean writes() {
+    public boolean writes() {
       return status == Status.NEW || status == Status.CHANGED;
     }
   }

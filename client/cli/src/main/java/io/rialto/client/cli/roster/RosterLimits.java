@@ -7,6 +7,8 @@ public final class RosterLimits {
 
   public static final int ROSTER_BYTES_MAX = 1_048_576;
 
+  public static final int ROSTER_COLUMNS_MAX = 1_000;
+
   /** Rows that are not empty, above the header. */
   public static final int ROSTER_TITLE_ROWS_MAX = 20;
 

@@ -1,6 +1,7 @@
 package io.rialto.client.cli.roster;
 
 import static io.rialto.client.cli.roster.RosterLimits.ROSTER_BYTES_MAX;
+import static io.rialto.client.cli.roster.RosterLimits.ROSTER_COLUMNS_MAX;
 import static io.rialto.client.cli.roster.RosterLimits.ROSTER_ROWS_MAX;
 import static io.rialto.client.cli.roster.RosterLimits.ROSTER_TITLE_ROWS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -31,8 +32,6 @@ public final class RosterParser {
   /** What reports and gradebooks put among the students. */
   private static final Pattern NO_STUDENT =
       Pattern.compile("(?i)(total|totals|sum|count)([ :].*)?|points possible|# .*");
-
-  private static final int COLUMNS_MAX = 1_000;
 
   private RosterParser() {}
 
@@ -111,7 +110,7 @@ public final class RosterParser {
   }
 
   private static void add(List<Cells> rows, List<String> values, int line) {
-    if (values.size() > COLUMNS_MAX) {
+    if (values.size() > ROSTER_COLUMNS_MAX) {
       throw new RosterException(line, "there are more than 1,000 columns");
     }
     Cells row = Cells.of(values, line);

@@ -1,7 +1,5 @@
 /**
- * Imports a class list, for the command line and the console: it reads a roster, matches its rows
- * with the cluster's users, and sends the changes. Only {@link
- * io.rialto.client.cli.roster.RosterImport} calls a node. Nothing here may log, because its texts
- * have real names.
+ * Reads a roster and matches its rows with a cluster's users, for the command line and the console.
+ * It calls no node, and must not log, because its texts have real names.
  */
 package io.rialto.client.cli.roster;

@@ -45,7 +45,10 @@ public record InvitationCalls(Visitors visitors, String publicUrl) {
     return visitors.send(
         question.token(),
         client ->
-            Answer.of(InvitationJson.of(client.access().createInvitation(seats, life), publicUrl)));
+            Answer.of(
+                InvitationJson.of(
+                    client.access().createInvitation(seats, life, question.text("group")),
+                    publicUrl)));
   }
 
   private CompletableFuture<Answer> revoke(Question question) {

@@ -56,6 +56,9 @@ public final class ConsoleLimits {
   /** The same for a custom method of API level 2: four times its largest request, for JSON. */
   public static final int API_METHOD_BYTES_MAX = 262_144;
 
+  /** The same for a roster: its file in Base64, with a login and a decision for each row. */
+  public static final int ROSTER_CALL_BYTES_MAX = 2_097_152;
+
   /** How long a custom state machine's query may wait for a change. */
   public static final int API_WAIT_MILLIS_MAX = 60_000;
 

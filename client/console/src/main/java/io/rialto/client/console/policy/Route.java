@@ -5,6 +5,7 @@ import static io.rialto.client.console.ops.ConsoleLimits.CALL_BYTES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.LOGINS_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.MACHINES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.MACHINE_LINE_BYTES_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.ROSTER_CALL_BYTES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.VIEWERS_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.WATCHES_MAX;
 
@@ -101,6 +102,14 @@ public enum Route {
       8,
       4,
       4),
+  ROSTER(
+      "/call/preview-roster /call/import-roster",
+      Caller.ADMINISTRATOR,
+      ROSTER_CALL_BYTES_MAX,
+      4,
+      2,
+      2),
+  CARDS("/call/make-cards /call/revoke-cards", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 8, 4, 4),
   INVITATIONS(
       "/call/invitations /call/create-invitation /call/revoke-invitation",
       Caller.ADMINISTRATOR,

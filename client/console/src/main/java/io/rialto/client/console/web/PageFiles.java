@@ -34,6 +34,8 @@ public final class PageFiles {
           "class-actions.js",
           "class-reset.js",
           "students.js",
+          "roster.js",
+          "cards.js",
           "logins.js",
           "misdirected.js",
           "cluster.js",
@@ -107,6 +109,7 @@ public final class PageFiles {
     put("/contest.css", STYLE, "page/contest.css");
     put("/market.css", STYLE, "page/market.css");
     put("/setup.css", STYLE, "page/setup.css");
+    put("/roster.css", STYLE, "page/roster.css");
     put("/trade.css", STYLE, "page/trade.css");
     put("/trade-layout.css", STYLE, "page/trade-layout.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");

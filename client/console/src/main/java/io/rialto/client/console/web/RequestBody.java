@@ -15,7 +15,7 @@ public final class RequestBody {
   public static CompletableFuture<byte[]> read(Content.Source request) {
     CompletableFuture<byte[]> body = new CompletableFuture<>();
     Content.Source.asByteArrayAsync(
-        request, ConsoleLimits.API_METHOD_BYTES_MAX, Promise.Invocable.toPromise(body));
+        request, ConsoleLimits.ROSTER_CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
     return body.exceptionallyCompose(
         failure ->
             CompletableFuture.failedFuture(

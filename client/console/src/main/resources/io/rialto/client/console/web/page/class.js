@@ -4,6 +4,7 @@ import { live } from "./directives/live.js";
 import { adminPage, panel, tell } from "./admin.js";
 import { cents, money } from "./amounts.js";
 import { rules } from "./calls.js";
+import { cardsPanel } from "./cards.js";
 import { actionsPanel, takeBackButton } from "./class-actions.js";
 import { hasClosed } from "./contest.js";
 import { download } from "./csv.js";
@@ -11,6 +12,7 @@ import { whole } from "./figures.js";
 import { action } from "./gesture.js";
 import { ask } from "./link.js";
 import { moment, percentOf } from "./profit.js";
+import { rosterPanel } from "./roster.js";
 import { change } from "./state.js";
 import { classList, editStudent, groupsOf, nameOf } from "./students.js";
 import { table } from "./table.js";
@@ -143,6 +145,8 @@ export function classTab() {
   const students = list.students.filter((student) => group === null || student.group === group);
   return adminPage(html`
     ${studentsPanel(list, students, group, fault)}
+    ${rosterPanel()}
+    ${students.length > 0 ? cardsPanel(students) : ""}
     ${students.length > 0 ? actionsPanel(group, list.final) : ""}
   `);
 }

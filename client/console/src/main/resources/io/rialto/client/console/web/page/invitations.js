@@ -6,9 +6,10 @@ import { confirmed } from "./dialog.js";
 import { action, once, submit } from "./gesture.js";
 import { ask } from "./link.js";
 import { submitted } from "./state.js";
+import { hasClassList } from "./students.js";
 import { table } from "./table.js";
 
-/** @typedef {{ id: string, seats: number, seatsTaken: number, expiresAt: number, status: string }} Invitation */
+/** @typedef {{ id: string, seats: number, seatsTaken: number, expiresAt: number, status: string, group: string }} Invitation */
 
 const POLL_MILLIS = 5_000;
 
@@ -44,9 +45,9 @@ async function revoke(id) {
 }
 
 /** @param {Invitation} invitation */
-const row = ({ id, seats, seatsTaken: taken, expiresAt, status }) => [
+const row = ({ id, seats, seatsTaken: taken, expiresAt, status, group }) => [
   id,
-  `${taken} of ${seats} seats`,
+  `${taken} of ${seats} seats${group ? `, ${group}` : ""}`,
   status === "active" ? `until ${when(expiresAt)}` : status,
   status === "active" ? action("Revoke", () => revoke(id), { label: `Revoke invitation ${id}` }) : "",
 ];
@@ -66,7 +67,8 @@ export function invitations() {
     "invitations",
     "Invitations",
     html`<form name="invitation" class="form-row" @submit=${once(create)}>
-        ${field("Seats", "seats", { value: "30" })} ${field("Expires in", "expiresIn", { value: "7d" })} ${submit("Create link", "main")}
+        ${field("Seats", "seats", { value: "30" })} ${field("Expires in", "expiresIn", { value: "7d" })}
+        ${hasClassList() ? field("Group", "group", { placeholder: "optional", isRequired: false }) : ""} ${submit("Create link", "main")}
       </form>
       ${created ? newLink(created.url) : ""}
       ${table(["Id", "Taken", "Validity", "#Action"], value ?? [], ({ id }) => id, row, value ? "Anybody with a link can sign up as a trader." : fault || "Loading…")}`,

@@ -83,8 +83,9 @@ function deviceToken(user, issued) {
  */
 const entry = (call) => async (event) => {
   const fields = submitted(event);
-  say("log-in", userFault(fields.user));
-  if (isWaiting || userFault(fields.user) !== "") return;
+  const fault = userFault(fields.user) && state.view === "card" ? "Type the login on your card, and not your own name." : userFault(fields.user);
+  say("log-in", fault);
+  if (isWaiting || fault !== "") return;
   isWaiting = true;
   try {
     const { name, message, device } = await askInTurn(call, { ...fields, remember: fields.remember === "on", device: deviceToken(fields.user) });
@@ -94,7 +95,7 @@ const entry = (call) => async (event) => {
     }
     deviceToken(fields.user, device);
     // Connections show who they belong to when they are made.
-    if (state.view === "password" || invitationInAddress() !== "") history.replaceState(null, "", "#trade");
+    if (["password", "card"].includes(state.view) || invitationInAddress() !== "") history.replaceState(null, "", "#trade");
     location.reload();
   } catch (failure) {
     say("log-in", failure instanceof Refused ? sentence(failure.message) : "The console is unreachable or busy. Try again.");
@@ -128,12 +129,30 @@ const passwordField = (label, kind) =>
 
 const rememberField = () => html`<label class="check"><input type="checkbox" name="remember"> Remember me</label>`;
 
+const hasCards = () => state.frames.some(({ storageFormat }) => storageFormat >= 10);
+
+const forgetFault = () => say("log-in", "");
+
+const cardForm = () =>
+  html`<section class="panel log-in" aria-labelledby="log-in">
+    <h2 id="log-in">Use your login card</h2>
+    <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
+    <form name="card" @submit=${entry("password")}>
+      <label>Login, as on the card <input name="user" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="64" required></label>
+      <label>Code <input name="code" autocomplete="one-time-code" autocapitalize="none" spellcheck="false" required></label>
+      ${passwordField("Choose a password, 8 characters or more", "new-password")} ${rememberField()} ${button("Log in", "main")}
+    </form>
+    <p>Used your card already? <a href="#trade" @click=${forgetFault}>Log in with your password</a></p>
+  </section>`;
+
 export function logIn() {
   if (place() !== HOME) {
     return html`<p class="panel log-in">This console is unreachable. <a href=${`${place()}/#trade`}>Log in at another one</a>.</p>`;
   }
+  if (state.view === "card") return cardForm();
   return html`<section class="panel log-in" aria-labelledby="log-in">
     <h2 id="log-in">Log in</h2>
+    ${hasCards() ? html`<p class="card-offer">First time here? <a href="#card" @click=${forgetFault}>Use a login card</a></p>` : ""}
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form @submit=${entry("log-in")}>
       ${nameField()} ${passwordField("Password", "current-password")} ${rememberField()}

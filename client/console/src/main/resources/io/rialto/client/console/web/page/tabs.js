@@ -56,6 +56,7 @@ export function currentView() {
   if (asked) return asked;
   if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
   if (invitationInAddress() !== "" && who?.isClosed) return { view: "join", show: () => loggedInAlready("join") };
+  if (view === "card" && who?.isClosed && !isAnonymous()) return { view, show: () => loggedInAlready("use your card") };
   if (isAnonymous()) return { view: "trade", show: logIn };
   if (view === "market" && !hasClosed()) return { view, show: market };
   if (who?.isClosed && view === "password") return { view, show: changePassword };

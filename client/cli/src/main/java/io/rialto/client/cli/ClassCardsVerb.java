@@ -1,0 +1,183 @@
+package io.rialto.client.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.proto.roster.Card;
+import io.rialto.proto.roster.CardsReply;
+import io.rialto.proto.roster.MakeCardsRequest;
+import io.rialto.proto.roster.RevokeCardsRequest;
+import io.rialto.proto.roster.RosterGrpc;
+import io.rialto.proto.roster.RosterReply;
+import io.rialto.proto.roster.Student;
+import io.rialto.proto.roster.StudentDetails;
+import io.rialto.proto.shape.DurationText;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code class cards}. */
+@Command(
+    name = "cards",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description =
+        "Makes and prints login cards, whose codes cannot be shown again. A new card replaces its"
+            + " student's earlier one.")
+final class ClassCardsVerb extends ClassCall {
+  @Parameters(
+      paramLabel = "USER",
+      description =
+          "Logins (default: the enabled traders without a password; with --revoke, all with a card).")
+  private List<String> logins = new ArrayList<>();
+
+  @Option(names = "--group", paramLabel = "GROUP", description = "Only this group's students.")
+  private String group;
+
+  @Option(
+      names = "--expires-in",
+      paramLabel = "TIME",
+      defaultValue = "14d",
+      description = "How long the cards are valid, 1m to 14d (default: ${DEFAULT-VALUE}).")
+  private String expiresIn;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "Where they reach the console (default: the console of cluster up).")
+  private String url;
+
+  @Option(names = "--revoke", description = "End their cards, and make none.")
+  private boolean revoke;
+
+  @Override
+  int work(AccessClient access, Console console) throws IOException {
+    Duration life =
+        DurationText.parse(expiresIn)
+            .filter(time -> !time.isZero())
+            .orElseThrow(
+                () -> new IllegalArgumentException("--expires-in is a time from 1m to 14d"));
+    String address = consoleUrl(url);
+    List<Student> students = chosen(Students.read(access).all());
+    long valid = students.stream().filter(student -> student.getCardEndMillis() != 0).count();
+    if (valid > 0) {
+      String effect = valid + (valid == 1 ? " card" : " cards") + " will stop working";
+      requireConsent(
+          effect + ". Continue?", "nothing is changed: " + effect + "; confirm with --yes");
+    }
+    if (revoke) {
+      for (List<Student> batch : batches(students)) {
+        RosterReply reply =
+            access.call(
+                RosterGrpc.getRevokeCardsMethod(),
+                RevokeCardsRequest.newBuilder().addAllUsers(logins(batch)).build());
+        requireDone(reply.getCode(), reply.getReason(), reply.getMessage());
+      }
+      details.put("revoked", valid);
+      return done(console, "cards revoked: " + valid);
+    }
+    ArrayNode cards = details.put("url", address).putArray("cards");
+    for (List<Student> batch : batches(students)) {
+      CardsReply reply =
+          access.call(
+              RosterGrpc.getMakeCardsMethod(),
+              MakeCardsRequest.newBuilder()
+                  .addAllUsers(logins(batch))
+                  .setLifeMillis(life.toMillis())
+                  .build());
+      requireDone(reply.getCode(), reply.getReason(), reply.getMessage());
+      for (int i = 0; i < batch.size(); i++) {
+        show(console, cards, batch.get(i).getDetails(), reply.getCards(i), reply.getEndMillis());
+      }
+    }
+    int exitCode = done(console, "cards made: " + cards.size());
+    if (System.out.checkError()) {
+      throw new IOException(
+          "standard output cannot be written, so the codes are lost: make new cards");
+    }
+    return exitCode;
+  }
+
+  private List<Student> chosen(List<Student> users) {
+    for (String login : logins) {
+      if (users.stream()
+          .noneMatch(user -> isInGroup(user) && user.getUser().equalsIgnoreCase(login))) {
+        throw new IllegalArgumentException(
+            "there is no user " + login + (group == null ? "" : " in that group"));
+      }
+    }
+    if (users.stream().noneMatch(this::isInGroup)) {
+      throw new IllegalArgumentException(
+          "no student is in that group; class list shows each student's group");
+    }
+    return users.stream()
+        .filter(user -> isInGroup(user) && isWanted(user))
+        .sorted(
+            Comparator.comparing((Student user) -> user.getDetails().getGroup())
+                .thenComparing(user -> user.getDetails().getName(), String.CASE_INSENSITIVE_ORDER))
+        .toList();
+  }
+
+  private boolean isInGroup(Student user) {
+    return group == null || user.getDetails().getGroup().equalsIgnoreCase(group.strip());
+  }
+
+  private boolean isWanted(Student user) {
+    if (!logins.isEmpty()) {
+      return logins.stream().anyMatch(user.getUser()::equalsIgnoreCase);
+    }
+    return revoke
+        ? user.getCardEndMillis() != 0
+        : user.getRole().equals("trader") && !user.getHasPassword() && !user.getIsDisabled();
+  }
+
+  private static List<List<Student>> batches(List<Student> all) {
+    int size = RosterImport.BATCH_SIZE_MAX;
+    return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+        .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+        .toList();
+  }
+
+  private static List<String> logins(List<Student> students) {
+    return students.stream().map(Student::getUser).toList();
+  }
+
+  private static void requireDone(ResultCode code, String reason, String message)
+      throws CallFailedException {
+    if (code != ResultCode.OK) {
+      throw new CallFailedException(code, reason, message);
+    }
+  }
+
+  /** At once, so that a later batch's failure loses no code. */
+  private void show(
+      Console console, ArrayNode cards, StudentDetails student, Card card, long endMillis) {
+    cards
+        .addObject()
+        .put("user", card.getUser())
+        .put("name", student.getName())
+        .put("group", student.getGroup())
+        .put("code", card.getCode())
+        .put("expiresAt", endMillis);
+    if (json) {
+      return;
+    }
+    String address = details.get("url").asText();
+    List.of(
+            (student.getName() + "    " + student.getGroup()).strip(),
+            "  Open "
+                + (address.isEmpty() ? "the console" : address)
+                + " and choose \"Use a login card\".",
+            "  Login  " + card.getUser(),
+            "  Code   " + card.getCode(),
+            "  The code works once, until " + Moments.dateTime(endMillis) + ".",
+            "-".repeat(72))
+        .forEach(console::print);
+  }
+}

@@ -1,0 +1,137 @@
+package io.rialto.client.cli;
+
+import io.rialto.client.cli.roster.Choices;
+import io.rialto.client.cli.roster.Plan;
+import io.rialto.client.cli.roster.Planner;
+import io.rialto.client.cli.roster.Roster;
+import io.rialto.client.cli.roster.RosterLimits;
+import io.rialto.client.cli.roster.RosterParser;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.proto.roster.StudentDetails;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code class import}. */
+@Command(
+    name = "import",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description =
+        "Creates and updates students from a roster, after a preview. Importing again creates no"
+            + " duplicate and changes no password.")
+final class ClassImportVerb extends ClassCall {
+  private static final List<String> HEADINGS =
+      List.of("line", "status", "login", "name", "number", "group", "remarks");
+
+  @Parameters(
+      paramLabel = "FILE",
+      description = "CSV as a spreadsheet saves it; - for standard input.")
+  private String file;
+
+  @Option(names = "--dry-run", description = "Only print the preview.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Propose the logins of an earlier preview.")
+  private long seed = Choices.newSeed();
+
+  @Option(
+      names = "--same",
+      paramLabel = "LINE=USER",
+      description = "This line is that trader. Repeatable.")
+  private Map<Integer, String> same = new HashMap<>();
+
+  @Option(
+      names = "--new",
+      paramLabel = "LINE",
+      split = ",",
+      description = "These lines are new students, though they resemble a user.")
+  private Set<Integer> added = new HashSet<>();
+
+  @Option(
+      names = "--skip",
+      paramLabel = "LINE",
+      split = ",",
+      description = "Leave these lines out.")
+  private Set<Integer> skipped = new HashSet<>();
+
+  @Override
+  int work(AccessClient access, Console console) throws IOException {
+    Roster roster = RosterParser.parse(read());
+    Choices choices = new Choices(seed, same, added, skipped);
+    Plan plan = Planner.plan(roster, Students.read(access).all(), choices);
+    details.setAll(plan.toJson().put("imported", false));
+    if (!json) {
+      preview(plan).forEach(console::print);
+    }
+    if (plan.count(Plan.Status.UNDECIDED) > 0) {
+      throw new CallFailedException(
+          ResultCode.RULE_FAILED,
+          "NEEDS_DECISION",
+          "nothing is imported: decide each undecided line with --same LINE=USER, --new LINE or"
+              + " --skip LINE");
+    }
+    if (plan.logins().isEmpty()) {
+      return done(console, "nothing to import");
+    }
+    String advice = "to import with these logins, use --yes --seed " + seed;
+    if (dryRun) {
+      return done(console, "nothing is imported; " + advice);
+    }
+    requireConsent("Import?", "nothing is imported; " + advice);
+    new RosterImport(roster, choices, plan.logins()).run(access);
+    details.put("imported", true);
+    return done(console, "imported; class cards prints the login cards");
+  }
+
+  private byte[] read() throws IOException {
+    int oneTooMany = RosterLimits.ROSTER_BYTES_MAX + 1;
+    if (file.equals("-")) {
+      return System.in.readNBytes(oneTooMany);
+    }
+    try (InputStream in = Files.newInputStream(Path.of(file))) {
+      return in.readNBytes(oneTooMany);
+    }
+  }
+
+  private static List<String> preview(Plan plan) {
+    List<String> lines = new ArrayList<>(plan.notes());
+    lines.addAll(
+        CallText.figures(
+            HEADINGS, plan.steps().stream().map(ClassImportVerb::cells).toList(), HEADINGS.size()));
+    lines.add(
+        Stream.of(Plan.Status.values())
+            .filter(status -> plan.count(status) > 0)
+            .map(status -> plan.count(status) + " " + status.word())
+            .collect(Collectors.joining(", ")));
+    return lines;
+  }
+
+  private static List<String> cells(Plan.Step step) {
+    StudentDetails student = step.change().getDetails();
+    return List.of(
+        Integer.toString(step.line()),
+        step.status().word(),
+        step.change().getUser(),
+        student.getName(),
+        student.getNumber(),
+        student.getGroup(),
+        String.join("; ", step.remarks()));
+  }
+}
