@@ -237,6 +237,7 @@ class SecureConsoleIT {
       assertThat(row).containsText("disabled");
       assertThat(joe.locator(".log-in")).isVisible();
 
+      page.click(".advanced > summary");
       page.locator("form[name=premium] [name=history]").fill("soon");
       page.click("form[name=premium] button");
       assertThat(page.locator("#said")).containsText("History is a time such as");
@@ -360,6 +361,7 @@ class SecureConsoleIT {
     cli.ok("add", "max", "5");
     try (BrowserContext context = visitor()) {
       Page page = asRoot(context, "#rules");
+      page.click(".advanced > summary");
       page.fill("[name=sourceDelayMillis]", "soon");
       press(page, "Save rules");
       assertThat(page.locator("#said")).containsText("Source delay: Enter a time");

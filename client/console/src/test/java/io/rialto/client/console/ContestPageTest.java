@@ -22,6 +22,7 @@ import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
+import io.rialto.proto.calls.BuyingPower;
 import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.ClosingPage;
 import io.rialto.proto.calls.ClosingPrice;
@@ -578,6 +579,67 @@ class ContestPageTest {
                     .setClosesMillis(Instant.parse("2030-04-12T20:05:00Z").toEpochMilli())
                     .setDailyClosing("17:00-05:00")
                     .build()));
+  }
+
+  @Test
+  void theRulesHaveANameAndALimitInFormatTenAndFoldAwayTheOperatorsSettings() throws IOException {
+    open(10, Rules.newBuilder(), "#rules");
+
+    page.getByLabel("Contest name").fill("The <b>Cup</b>");
+    page.getByLabel("Limit for one stock").fill("25 %");
+    assertThat(page.getByLabel("Client id retention")).isHidden();
+    page.getByText("Save rules").click();
+    assertThat(page.locator("dialog")).containsText("none → The <b>Cup</b>");
+    page.click("dialog .main");
+
+    assertThat(sent())
+        .isEqualTo(
+            Commands.call(
+                "admin",
+                SetRulesRequest.newBuilder()
+                    .setContestName("The <b>Cup</b>")
+                    .setPositionLimitPercent(25)
+                    .build()));
+  }
+
+  private void enterLimitBuyOfAHeldStock() {
+    page.locator(".sections").getByText("Order").click();
+    page.check("[name=type][value=limit]");
+    page.fill(".ticket [name=symbol]", "BRK.B");
+    page.fill(".ticket [name=limit]", "300");
+    page.fill(".ticket [name=quantity]", "5");
+  }
+
+  @Test
+  void theTicketSaysHowManySharesFit() throws IOException {
+    replies.put(
+        "GetBuyingPower",
+        BuyingPower.newBuilder()
+            .setShares(4)
+            .setLimitedBy("position_limit")
+            .setPositionRoomCents(1_200_00)
+            .build());
+    openAccount(10, Rules.newBuilder().setPositionLimitPercent(4));
+    enterLimitBuyOfAHeldStock();
+
+    assertThat(page.locator(".ticket .fault"))
+        .hasText("The limit for one stock is 4,000.00, and 1,200.00 is left for BRK.B.");
+    assertThat(page.locator(".ticket .main")).isDisabled();
+    page.getByLabel("Enter 4 shares").click();
+    assertThat(page.locator(".ticket [name=quantity]")).hasValue("4");
+    assertThat(page.locator(".ticket .main")).isEnabled();
+  }
+
+  @Test
+  void inFormatNineThePageNeitherAsksWhatFitsNorOffersALimit() throws IOException {
+    openAccount(9, Rules.newBuilder());
+    enterLimitBuyOfAHeldStock();
+    assertThat(page.locator("#estimate")).hasText("1,500.00");
+    page.click("nav [href='#rules']");
+
+    assertThat(page.getByLabel("Starting cash")).hasValue("100,000.00");
+    assertThat(page.locator("[name=contestName], [name=positionLimitPercent]")).hasCount(0);
+    assertThat(asked).doesNotContain("GetBuyingPower");
   }
 
   @Test

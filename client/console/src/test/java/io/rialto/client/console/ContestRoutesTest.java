@@ -174,6 +174,23 @@ class ContestRoutesTest {
   }
 
   @Test
+  void anUnsetLimitOrNameIsSentOnlyIfItChangesTheRules() throws Exception {
+    String unset = "{'positionLimitPercent':0,'contestName':null,'ranking':'staff'}";
+    SetRulesRequest.Builder change = SetRulesRequest.newBuilder().setRanking("staff");
+    answer(GetRulesRequest.newBuilder(), Rules.newBuilder());
+    assertThat(patch(unset)).isEqualTo(change.build());
+
+    answer(
+        GetRulesRequest.newBuilder(),
+        Rules.newBuilder().setPositionLimitPercent(5).setContestName("Cup"));
+    assertThat(patch(unset))
+        .isEqualTo(change.setPositionLimitPercent(0).setContestName("").build());
+    assertThat(patch("{'positionLimitPercent':25,'contestName':' Cup '}"))
+        .isEqualTo(
+            SetRulesRequest.newBuilder().setPositionLimitPercent(25).setContestName("Cup").build());
+  }
+
+  @Test
   void anExportIsRefusedAbortedOrWhole() throws Exception {
     ListHoldingsRequest.Builder query = ListHoldingsRequest.newBuilder().setLimit(1_000);
     assertThat(read("holdings.csv")).contains("PERMISSION_DENIED");

@@ -29,6 +29,7 @@ public final class PageFiles {
           "all-commands.js",
           "amounts.js",
           "break.js",
+          "buying-power.js",
           "chart.js",
           "class.js",
           "class-actions.js",

@@ -20,6 +20,7 @@ import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.ListValuesRequest;
 import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.MachineCalls;
@@ -220,6 +221,13 @@ class CallsOverGrpcTest {
           .allMatch(reply -> FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage()));
       assertThat(existing.execute(correction("ann")))
           .matches(reply -> FormatRefusal.needsFormat9(reply.getCodeValue(), reply.getMessage()));
+      assertThat(
+              Stream.<Message>of(
+                  SetRulesRequest.newBuilder().setPositionLimitPercent(0).build(),
+                  SetRulesRequest.newBuilder().setContestName("").build(),
+                  TakeBackDepositRequest.newBuilder().setId("1-1-1").build()))
+          .map(request -> existing.execute(Commands.call("ann", request)).getMessage())
+          .allMatch(message -> message.contains("needs storage format 10"));
       assertThat(existing.machine.log()).flatMap(LogEntry::getOperationsList).hasSize(1);
     }
   }

@@ -28,10 +28,17 @@ export const adminPage = (panels) => html`<div class="admin">${panels} ${latestO
 /** @param {string} name its class @param {string} title @param {unknown} content */
 export const panel = (name, title, content) => html`<section class="panel ${name}" aria-label=${title}><h2>${title}</h2>${content}</section>`;
 
-/** @param {string} label @param {string} name @param {{ value?: string, placeholder?: string, isRequired?: boolean, type?: string }} [options] */
-export const field = (label, name, { value = "", placeholder = "", isRequired = true, type = "text" } = {}) =>
+/** What only an operator needs; closed at first. @param {unknown} content */
+export const advanced = (content) => html`<details class="advanced"><summary>Advanced</summary>${content}</details>`;
+
+/**
+ * @param {string} label
+ * @param {string} name
+ * @param {{ value?: string, placeholder?: string, isRequired?: boolean, type?: string, lengthMax?: number }} [options]
+ */
+export const field = (label, name, { value = "", placeholder = "", isRequired = true, type = "text", lengthMax = 64 } = {}) =>
   html`<label class="field">${label}
-    <input name=${name} type=${type} autocomplete="off" autocapitalize="none" spellcheck="false" maxlength="64" placeholder=${placeholder}
+    <input name=${name} type=${type} autocomplete="off" autocapitalize="none" spellcheck="false" maxlength=${lengthMax} placeholder=${placeholder}
       ?required=${isRequired} .value=${value}>
   </label>`;
 

@@ -1,6 +1,7 @@
 // What the order in the ticket would do, by the account and the last price.
 import { hasOrderTerms, logTime, pendingOf, standingOf } from "./account.js";
 import { cents, money, moneyOfCents, parseAmount } from "./amounts.js";
+import { roomText } from "./buying-power.js";
 import { hasTypedCalls, rules } from "./calls.js";
 import { hoursFault } from "./contest.js";
 import { whole } from "./figures.js";
@@ -11,6 +12,7 @@ import { heldSpelling, quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
+ * @typedef {import("./buying-power.js").BuyingPower} BuyingPower
  * @typedef {Pick<Ticket, "type" | "side" | "symbol">} Terms
  * @typedef {{ fault: string, isComplete: boolean, size: Record<string, string>, limit: string, shares: number | null,
  *   total: bigint | null, basis: string, warnings: string[] }} Estimate
@@ -59,8 +61,8 @@ function parseShares(typed) {
 export const reserveOf = ({ side, type }, total) =>
   side === "BUY" && (type === "stop" || (type === "market" && isNextPrice())) ? (total * RESERVE_PERCENT + 99n) / 100n : total;
 
-/** @param {Ticket} ticket @returns {Estimate} */
-export function estimate(ticket) {
+/** @param {Ticket} ticket @param {BuyingPower | null} power @returns {Estimate} */
+export function estimate(ticket, power = null) {
   const isLimit = ticket.type !== "market";
   const inShares = isInShares(ticket);
   const size = (inShares ? parseShares : parseAmount)(ticket.quantity.trim());
@@ -76,7 +78,7 @@ export function estimate(ticket) {
   const isFirm = isLimit || logTime() - (quote?.fetchedAt ?? 0) < QUOTE_MILLIS;
   const firmTotal = isFirm ? total : null;
   const needed = inShares || size.amount === "" || (hasTypedCalls() && firmTotal !== null) ? firmTotal : BigInt(cents(size.amount));
-  const lack = isComplete ? shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
+  const lack = isComplete ? excess(ticket, firmTotal, power) || shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
   const minimum = ticket.side === "BUY" ? Number(rules()?.minimumPriceCents ?? 0) : 0;
   const tooLow = isFirm && price > 0 && price < minimum ? `The rules allow no buys below ${dollars(minimum)}.` : "";
   const ruleFault = haltNotice(ticket.symbol) || tooLow || (isComplete && replacementFault(ticket));
@@ -90,6 +92,14 @@ export function estimate(ticket) {
     basis: isLimit || !quote ? "" : `at ${money(quote.price)}, ${period(logTime() - quote.time)} old`,
     warnings: isComplete && isLimit ? warnings(ticket, price) : [],
   };
+}
+
+/** Empty unless the limit for one stock is what rejects it. @param {Ticket} ticket @param {bigint | null} total cents @param {BuyingPower | null} power */
+function excess(ticket, total, power) {
+  if (total === null || power?.limitedBy !== "position_limit") return "";
+  const [reserve, room] = [reserveOf(ticket, total), BigInt(power.positionRoomCents ?? 0)];
+  const margin = total > room ? "" : ` This order reserves ${dollars(reserve)}, in case the price rises.`;
+  return reserve > room ? roomText(power, ticket.symbol) + margin : "";
 }
 
 /**

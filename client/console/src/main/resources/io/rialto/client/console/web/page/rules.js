@@ -187,6 +187,7 @@ export function rulesTab() {
   const { value, fault } = polled("actions", POLL_MILLIS, () => query("ListActions", { limit: ACTIONS_SHOWN }));
   return adminPage(html`
     <div class="halves">
+      ${settings(fault)}
       <div class="stack">
         ${panel(
           "halts",
@@ -203,7 +204,6 @@ export function rulesTab() {
           ${form("reset", "Reset", reset, field("Account to reset", "user"))}`,
         )}
       </div>
-      ${settings(fault)}
     </div>
     ${panel(
       "latest-actions",

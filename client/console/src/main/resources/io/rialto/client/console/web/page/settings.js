@@ -1,19 +1,19 @@
 // The form for the cluster's rules.
 import { html } from "./lit-html.js";
-import { ORIGIN, field, panel, select, tell, when } from "./admin.js";
+import { ORIGIN, advanced, field, panel, select, tell, when } from "./admin.js";
 import { cents, moneyOfCents, parseAmount } from "./amounts.js";
 import { call, rules } from "./calls.js";
 import { hasClosed } from "./contest.js";
 import { confirmed } from "./dialog.js";
 import { once, submit } from "./gesture.js";
 import { state, submitted } from "./state.js";
-import { hasFormat8 } from "./stocks.js";
+import { hasFormat10, hasFormat8 } from "./stocks.js";
 import { parseTimeOfDay } from "./time-of-day.js";
 
 /**
  * @typedef {import("./calls.js").Rules} Rules
  * @typedef {{ write: (value: string) => string, read: (typed: string) => string, choices?: string[], type?: string,
- *   isRequired?: boolean }} Format `read` throws for bad input
+ *   isRequired?: boolean, lengthMax?: number }} Format `read` throws for bad input
  */
 
 /** @type {Record<string, number>} */
@@ -30,8 +30,9 @@ export const MONEY = {
   },
 };
 
-/** @type {Format} */
+/** Not required, because a browser cannot point at an empty field that is folded away. @type {Format} */
 const DURATION = {
+  isRequired: false,
   write(value) {
     const [unit, millis] = Object.entries(UNIT_MILLIS).find(([, size]) => Number(value) % size === 0) ?? ["ms", 1];
     return `${Number(value) / millis}${unit}`;
@@ -69,33 +70,46 @@ const TIME_OF_DAY = { isRequired: false, write: String, read: parseTimeOfDay };
 /** @param {string[]} choices @returns {Format} */
 const oneOf = (...choices) => ({ write: String, read: String, choices });
 
-/** Its field, label, format and hint. @type {[keyof Rules, string, Format, string][]} */
-const SETTINGS = [
-  ["deposits", "Deposits", oneOf("anyone", "administrators"), "Who may deposit and withdraw"],
+/** @type {Format} */
+const NAME = { isRequired: false, lengthMax: 80, write: String, read: String };
+
+/** Empty for none. @type {Format} */
+const LIMIT = { isRequired: false, write: (value) => (value === "0" ? "" : value), read: (typed) => PERCENT.read(typed || "0") };
+
+/** Its field, label, format and hint. @typedef {[keyof Rules, string, Format, string]} Setting */
+
+const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** In the order in which an organizer needs them. @type {Setting[]} */
+const CONTEST = [
+  ["contestName", "Contest name", NAME, "Everybody sees it"],
+  ["opensMillis", "Opens", MOMENT, `${ZONE} time; empty for no start`],
+  ["closesMillis", "Closes", MOMENT, `${ZONE} time; empty for no end`],
   ["startingCashCents", "Starting cash", MONEY, "For new and reset accounts"],
-  ["fills", "Fills", oneOf("latest-price", "next-price"), "next-price: dated after the order"],
+  ["positionLimitPercent", "Limit for one stock, %", LIMIT, "Of the starting cash; empty for none"],
+  ["deposits", "Deposits", oneOf("anyone", "administrators"), "Who may deposit and withdraw"],
   ["ranking", "Ranking", oneOf("staff", "everyone"), "staff: every role but traders"],
+  ["fills", "Fills", oneOf("latest-price", "next-price"), "next-price: dated after the order"],
   ["minimumPriceCents", "Minimum price", MONEY, "Nothing is bought below it"],
   ["haltOnMovePercent", "Halt on move, %", PERCENT, "0 never halts"],
+  ["dailyClosing", "Daily closing", TIME_OF_DAY, "Such as 4:30 PM in your time zone, 22:00Z, or off"],
+];
+
+/** @type {Setting[]} */
+const ADVANCED = [
   ["priceIntervalMillis", "Price interval", DURATION, "Between next-price fetches"],
   ["sourceDelayMillis", "Source delay", DURATION, "Longest that a cancel is pending"],
   ["marketOrderWaitMillis", "Market order wait", DURATION, "Longest wait for the next price"],
   ["clientIdRetentionMillis", "Client id retention", DURATION, "How long ended orders are kept"],
 ];
 
-const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** Those that an older storage format lacks. @type {Partial<Record<keyof Rules, () => boolean>>} */
+const NEEDS = { opensMillis: hasFormat8, closesMillis: hasFormat8, dailyClosing: hasFormat8, contestName: hasFormat10, positionLimitPercent: hasFormat10 };
 
-/** @type {typeof SETTINGS} */
-const HOURS = [
-  ["opensMillis", "Opens", MOMENT, `${ZONE} time; empty for no start`],
-  ["closesMillis", "Closes", MOMENT, `${ZONE} time; empty for no end`],
-  ["dailyClosing", "Daily closing", TIME_OF_DAY, "Such as 4:30 PM in your time zone, 22:00Z, or off"],
-];
+const offered = () => CONTEST.filter(([name]) => NEEDS[name]?.() ?? true);
 
-const offered = () => (hasFormat8() ? [...HOURS, ...SETTINGS] : SETTINGS);
-
-/** @param {string} written a field's value */
-const shown = (written) => written.replace("T", " ") || "none";
+/** @param {Format} format @param {string} value */
+const shown = (format, value) => (format === MOMENT ? format.write(value).replace("T", " ") : format.write(value)) || "none";
 
 /** The name under which the audit log has a call for the whole cluster. */
 export const actor = () => state.who?.user || "admin";
@@ -106,13 +120,14 @@ async function save(event, current) {
   /** @type {Record<string, string>} */
   const request = {};
   const lines = [];
-  for (const [name, label, { read, write }] of offered()) {
+  for (const [name, label, format] of [...offered(), ...ADVANCED]) {
+    const { read, write } = format;
     try {
       const [before, after] = [String(current[name]), read(typed[name])];
       // A time is shown without its seconds, which must survive a change of another rule.
       if (after === before || typed[name] === write(before)) continue;
       request[name] = after;
-      lines.push(html`<div><dt>${label}</dt><dd>${shown(write(before))} → <strong>${shown(write(after))}</strong></dd></div>`);
+      lines.push(html`<div><dt>${label}</dt><dd>${shown(format, before)} → <strong>${shown(format, after)}</strong></dd></div>`);
     } catch (failure) {
       tell(`${label}: ${/** @type {Error} */ (failure).message}`);
       return;
@@ -122,6 +137,7 @@ async function save(event, current) {
   const body = html`<dl class="facts">${lines}</dl>
     ${request.closesMillis && hasClosed() ? html`<p class="caution">This reopens the contest, and withdraws its final ranking.</p>` : ""}
     ${request.dailyClosing?.includes(":") ? html`<p class="note">The daily closing keeps this offset from UTC when the clocks change.</p>` : ""}
+    ${Number(request.positionLimitPercent) > 0 ? html`<p class="note">The limit stops new buys only. Nobody has to sell, and open orders stay.</p>` : ""}
     ${request.fills === "next-price" ? html`<p class="caution">Open orders and armed triggers will be canceled.</p>` : ""}`;
   if (lines.length > 0 && (await confirmed("Change the rules?", body, "Change rules"))) {
     await call("SetRules", actor(), request, ORIGIN, () => "The rules are saved.");
@@ -132,14 +148,18 @@ async function save(event, current) {
 export function settings(fault) {
   const current = rules();
   if (current === null) return panel("settings", "Rules", html`<p class="empty">${fault || "Loading…"}</p>`);
-  const fields = offered().map(([name, label, { write, choices, type, isRequired }, hint]) => {
+  const input = (/** @type {Setting} */ [name, label, { write, choices, type, isRequired, lengthMax }, hint]) => {
     const value = write(String(current[name]));
-    return html`<div>${choices ? select(label, name, choices, value) : field(label, name, { value, type, isRequired })}<p class="note">${hint}</p></div>`;
-  });
+    return html`<div>${choices ? select(label, name, choices, value) : field(label, name, { value, type, isRequired, lengthMax })}<p class="note">${hint}</p></div>`;
+  };
   const onSubmit = once((/** @type {SubmitEvent} */ event) => save(event, current));
   return panel(
     "settings",
     "Rules",
-    html`<form name="rules" @submit=${onSubmit}><div class="form-grid">${fields}</div><p class="buttons">${submit("Save rules", "main")}</p></form>`,
+    html`<form name="rules" @submit=${onSubmit}>
+      <div class="form-grid">${offered().map(input)}</div>
+      ${advanced(html`<div class="form-grid">${ADVANCED.map(input)}</div>`)}
+      <p class="buttons">${submit("Save rules", "main")}</p>
+    </form>`,
   );
 }

@@ -3,6 +3,7 @@ import { html } from "./lit-html.js";
 import { repeat } from "./directives/repeat.js";
 import { hasOrderTerms, logTime } from "./account.js";
 import { money, moneyOfCents } from "./amounts.js";
+import { buyingPower, fitLine } from "./buying-power.js";
 import { hasTypedCalls } from "./calls.js";
 import { hasCompanies, remembered } from "./companies.js";
 import { CompanySearch } from "./company-search.js";
@@ -122,8 +123,9 @@ function holders({ symbol }) {
 /** @param {Ticket} order */
 function form(order) {
   search.hold(order.symbol);
+  const power = buyingPower(order, settledSymbol());
   // A name is no faulty symbol: Review asks which company it means.
-  const { fault, shares, total, basis, warnings } = estimate(search.mayBeName && !isChosen(order) ? { ...order, symbol: "" } : order);
+  const { fault, shares, total, basis, warnings } = estimate(search.mayBeName && !isChosen(order) ? { ...order, symbol: "" } : order, power);
   const isOff = fault !== "" || isSending("ticket");
   const all = order.side === "SELL" && hasOrderTerms() ? sellable(order) : 0;
   const count = shares === null || isInShares(order) ? "" : `${whole(shares)} ${shares === 1 ? "share" : "shares"} `;
@@ -143,6 +145,7 @@ function form(order) {
     ${order.type === "market" ? "" : priceFields(order)}
     <dl class="lines">
       ${order.side === "BUY" ? html`<div><dt>Buying power</dt><dd>${money(state.account?.available ?? "0")}</dd></div>` : ""}
+      ${fitLine(power, (most) => fillTicket({ unit: "shares", quantity: most }))}
       <div>
         <dt>Estimated total<small>${count}${basis}</small></dt>
         <dd id="estimate">${total === null ? roughTotal(shares) : moneyOfCents(total)}</dd>
@@ -175,7 +178,7 @@ async function review() {
   const canWait = !isDropped(symbol) && (isNextPrice() ? quoteOf(symbol) !== undefined : type !== "market");
   if (person !== state.person || !(answer?.kind === "done" || (mayPriceLater && canWait))) return;
   forget("ticket");
-  const { fault, shares, size, limit, total } = estimate(order);
+  const { fault, shares, size, limit, total } = estimate(order, buyingPower(order, symbol));
   if (fault !== "" || shares === null) return;
   if (hasTypedCalls()) {
     showReview({ side, symbol, type, shares, limit, expiresMillis: type === "market" ? 0 : EXPIRIES[order.expiry](Math.round(logTime())) });

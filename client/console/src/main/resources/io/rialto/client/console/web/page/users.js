@@ -1,7 +1,7 @@
 // User management and the access log, for administrators.
 import { html } from "./lit-html.js";
 import { NAME_RULE, userFault } from "./account.js";
-import { adminPage, apply, field, panel, select, when } from "./admin.js";
+import { adminPage, advanced, apply, field, panel, select, when } from "./admin.js";
 import { polled, refresh } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { age } from "./figures.js";
@@ -128,7 +128,7 @@ export function users() {
           ${table(["User", "Role", "Tier", "Status", "#Actions"], shown, ({ user }) => user, row, "No users found.")}
           ${count > shown.length ? html`<p class="empty">${shown.length} of ${count} users. Search to see others.</p>` : ""}`,
       )}
-      <div class="stack">${invitations()} ${tiers.length === 0 ? "" : panel("tiers", "Tiers", [TIERS_NOTE, tiers.map(tierForm)])}</div>
+      <div class="stack">${invitations()} ${tiers.length === 0 ? "" : html`<div>${advanced(panel("tiers", "Tiers", [TIERS_NOTE, tiers.map(tierForm)]))}</div>`}</div>
     </div>
     ${panel(
       "access-log",
