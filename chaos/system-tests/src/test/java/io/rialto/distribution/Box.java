@@ -163,6 +163,13 @@ final class Box implements AutoCloseable {
     require("start", id);
   }
 
+  /** Kills all processes of a booted one, and boots it again. */
+  void cutPowerAndBoot() throws IOException, InterruptedException {
+    require("kill", id);
+    require("wait", id);
+    require("start", id);
+  }
+
   private static void require(String... words) throws IOException, InterruptedException {
     Ended ended = docker(words);
     assertThat(ended.exitCode()).as(ended.words()).isZero();

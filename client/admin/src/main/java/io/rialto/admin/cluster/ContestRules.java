@@ -5,7 +5,7 @@ import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import java.util.concurrent.TimeUnit;
 
-/** The rules with which a contest begins; docs/start/contest.md lists them. */
+/** The rules with which a contest begins; docs/start/contest.md describes them. */
 final class ContestRules {
   static final String NEXT_PRICE = "next-price";
 

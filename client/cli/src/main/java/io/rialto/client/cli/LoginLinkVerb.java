@@ -1,6 +1,5 @@
 package io.rialto.client.cli;
 
-import io.grpc.Status;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.proto.access.CreateLoginLinkRequest;
 import io.rialto.proto.access.LoginLinkReply;
@@ -45,7 +44,7 @@ final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
     }
     // Nodes of 0.4.0 do not know the call.
     String message =
-        reply.getMessage().contains(Status.Code.UNIMPLEMENTED.name())
+        reply.getMessage().contains("Method not found")
             ? "a login link needs storage format 10, which these nodes do not have"
             : reply.getMessage();
     return tell(console, reply.getCode(), message, ConsoleUrl.login(address, reply.getSecret()));

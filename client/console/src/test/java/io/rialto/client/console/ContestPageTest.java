@@ -29,6 +29,7 @@ import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.QuoteReply;
 import io.rialto.proto.calls.RankingPage;
@@ -302,6 +303,50 @@ class ContestPageTest {
     assertThat(sent().getSymbol()).isEqualTo("AAPL");
     page.navigate(server.address() + "#cluster");
     assertThat(page.locator(".verdict")).isVisible();
+  }
+
+  @Test
+  void anOrdinaryWaitForThePriceBudgetIsAnEstimateAndALongOneIsTrouble() throws IOException {
+    OrderPage.Builder orders = OrderPage.newBuilder();
+    orders
+        .addOrdersBuilder()
+        .setId("1")
+        .setSymbol("AAPL")
+        .setSide("buy")
+        .setType("market")
+        .setShares(1)
+        .setStatus("open")
+        .setNextPrice(true)
+        .setCreatedMillis(THURSDAY);
+    replies.put("ListOrders", orders.build());
+    replies.put("GetPortfolio", ScriptedContest.portfolio(206_00, THURSDAY).build());
+    String missing =
+        "{\"missing\": [{\"symbol\": \"AAPL\", \"reason\": \"BUDGET\", \"text\": \"no budget\", \"since\": %d}]}";
+    answerCall("missing-prices", missing.formatted(THURSDAY));
+    visit("gus", THURSDAY + 1, 9, "#trade");
+
+    assertThat(page.locator(".open-orders")).containsText("fills in a minute or two");
+    assertThat(page.locator(".open-orders .old, #outage")).hasCount(0);
+
+    answerCall("missing-prices", missing.formatted(THURSDAY - HOUR));
+    assertThat(page.locator(".open-orders .old")).hasText("Not checked: no budget");
+  }
+
+  @Test
+  void aLookupThatWaitsSaysWhy() throws IOException {
+    List<Route> held = new ArrayList<>();
+    page.route("**/call/command", held::add);
+    replies.put("GetRanking", ScriptedContest.ranking(200_00, 0).build());
+    visit("gus", OPENS - 4 * DAY, 9, "");
+    page.getByText("Look up a stock").click();
+    assertThat(page.getByLabel("Symbol to add")).isFocused();
+    page.keyboard().type("$aapl\n");
+
+    assertThat(page.locator("main")).containsText("Waiting for the price of AAPL. It has not");
+    answerCall("command", "{\"kind\": \"retry\", \"message\": \"OVERLOADED: too many lookups\"}");
+    held.get(0)
+        .fulfill(new Route.FulfillOptions().setBody("{\"kind\": \"retry\", \"message\": \"\"}"));
+    assertThat(page.locator("main")).containsText("price of AAPL: too many lookups.");
   }
 
   @Test

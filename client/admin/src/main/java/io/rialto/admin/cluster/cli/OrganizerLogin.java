@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param isPasswordChanged whether the file's password has been refused
  */
 record OrganizerLogin(Optional<String> link, String text, boolean isPasswordChanged) {
-  private static final String OR_LINK = " For a login link, log in here, then: ./rialto users link";
+  private static final String OR_LINK =
+      " To get one, run the login above, then: ./rialto users link";
 
   /**
    * @param url of the console; empty if it has none
@@ -69,8 +70,8 @@ record OrganizerLogin(Optional<String> link, String text, boolean isPasswordChan
     if (KeptOutput.isJournal() || KeptOutput.isFile()) {
       return advice(
           byPassword
-              + "\nA login link is not written to a file or a journal. In storage format 10, log in"
-              + " here, then: ./rialto users link");
+              + "\nA login link is not written to a file or a journal. To get one in storage format 10,"
+              + " run the login above, then: ./rialto users link");
     }
     LoginLinkReply reply =
         root.call(

@@ -70,9 +70,7 @@ function valuations() {
 function priceOutage() {
   const now = state.frames.at(-1);
   const cause = now?.prices?.outageText ?? "";
-  // The budget is for staff to raise. A trader reads beside each order how long it waits.
-  const isForStaff = isTrader() && now?.prices?.uncheckedReason === "BUDGET";
-  return (!isForStaff && now?.prices?.uncheckedText) || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
+  return now?.prices?.uncheckedText || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
 }
 
 function outage() {

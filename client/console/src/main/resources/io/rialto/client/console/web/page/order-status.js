@@ -29,10 +29,11 @@ function missingPrice(symbol) {
   return missing.find((each) => each.symbol === symbol);
 }
 
-/** Whether it only waits for its turn in the price budget, and not for long yet. @param {string} symbol */
+/** Whether it only waits for its turn in the price budget, and the leader sees no cause for alarm. @param {string} symbol */
 function waitsItsTurn(symbol) {
   const missing = missingPrice(symbol);
-  return missing?.reason === "BUDGET" && logTime() - missing.since < ORDINARY_WAIT_MILLIS;
+  const isAlarm = state.frames.at(-1)?.prices?.uncheckedReason === "BUDGET";
+  return missing?.reason === "BUDGET" && !isAlarm && logTime() - missing.since < ORDINARY_WAIT_MILLIS;
 }
 
 /** @param {string} symbol @param {Order} [order] @returns {string} empty if a new price could fill it */
