@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 final class Matches {
   private static final int CANDIDATES_MAX = 10;
 
+  private final Choices choices;
   private final Map<String, Student> byNumber = new HashMap<>();
   private final Map<String, Student> byLogin = new HashMap<>();
 
@@ -30,6 +32,9 @@ final class Matches {
 
   private final Map<Integer, Student> byLine = new HashMap<>();
   private final Set<String> matched = new HashSet<>();
+
+  /** Logins that the teacher has given to a line. */
+  private final Set<String> chosen = new HashSet<>();
 
   /** Namesakes in one group have the same. */
   record Key(String name, String group) {
@@ -42,17 +47,24 @@ final class Matches {
     }
   }
 
-  Matches(List<Row> rows, List<Student> users) {
+  Matches(List<Row> all, List<Student> users, Choices choices) {
+    this.choices = choices;
+    List<Row> rows = all.stream().filter(row -> !choices.skipped().contains(row.line())).toList();
     users.forEach(this::index);
     rows.forEach(row -> match(row, byNumber.get(row.number())));
     rows.forEach(row -> user(row.login()).ifPresent(user -> match(row, user)));
+    choices
+        .same()
+        .values()
+        .forEach(login -> user(login).ifPresent(user -> chosen.add(user.getUser())));
     Map<Key, List<Student>> namesakes =
         users.stream()
-            .filter(user -> user.hasImportedAs() && isFree(user))
+            .filter(
+                user -> user.hasImportedAs() && isFree(user) && !chosen.contains(user.getUser()))
             .sorted(Comparator.comparingInt(user -> user.getImportedAs().getOccurrence()))
             .collect(groupingBy(Key::of));
     rows.stream()
-        .filter(row -> of(row).isEmpty())
+        .filter(row -> of(row).isEmpty() && !choices.same().containsKey(row.line()))
         .collect(groupingBy(row -> Key.of(row.name(), row.group())))
         .forEach((key, alike) -> matchInOrder(alike, namesakes.getOrDefault(key, List.of())));
   }
@@ -102,7 +114,8 @@ final class Matches {
 
   /** If namesakes have come or gone, their order does not tell whose a new number is. */
   private void matchInOrder(List<Row> rows, List<Student> students) {
-    if (rows.size() == students.size()) {
+    if (rows.size() == students.size()
+        && IntStream.range(0, rows.size()).allMatch(i -> mayPair(rows.get(i), students.get(i)))) {
       for (int i = 0; i < rows.size(); i++) {
         match(rows.get(i), students.get(i));
       }
@@ -117,6 +130,12 @@ final class Matches {
     for (int i = 0; i < Math.min(left.size(), free.size()); i++) {
       match(left.get(i), free.get(i));
     }
+  }
+
+  /** The counts can become equal during an import, which must not overrule a decision. */
+  private boolean mayPair(Row row, Student user) {
+    return row.number().isEmpty()
+        || (!choices.added().contains(row.line()) && !numbersDiffer(row, user));
   }
 
   private static boolean numbersDiffer(Row row, Student user) {
@@ -157,6 +176,10 @@ final class Matches {
             resembling(numberKey(row.number())), resembling(loginKey(row.login())), namesakes)
         .flatMap(users -> users)
         .filter(user -> isFree(user) && isTrader(user))
+        .filter(
+            user ->
+                !chosen.contains(user.getUser())
+                    || user.getUser().equalsIgnoreCase(choices.same().get(row.line())))
         .distinct()
         .limit(CANDIDATES_MAX)
         .toList();

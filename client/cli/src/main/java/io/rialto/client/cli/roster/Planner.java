@@ -32,9 +32,7 @@ public final class Planner {
 
   private Planner(List<Row> rows, List<Student> users, Choices choices) {
     this.choices = choices;
-    matches =
-        new Matches(
-            rows.stream().filter(row -> !choices.skipped().contains(row.line())).toList(), users);
+    matches = new Matches(rows, users, choices);
     logins = new Logins(choices.seed());
     rows.forEach(row -> logins.reserve(row.login()));
     for (Student user : users) {

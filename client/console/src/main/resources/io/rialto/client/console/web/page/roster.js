@@ -73,7 +73,8 @@ async function preview(decisions) {
     /** @type {Plan} */
     const plan = await ask("preview-roster", question(decisions));
     const open = plan.rows.filter(({ status }) => status === "undecided").map(({ line }) => [line, ""]);
-    update({ plan, decisions: { ...decisions, ...Object.fromEntries(open) }, activity: "" });
+    const decided = Object.entries(decisions).filter(([, decision]) => decision !== "");
+    update({ plan, decisions: Object.fromEntries([...decided, ...open]), activity: "" });
   } catch (failure) {
     update({ fault: reasonOf(failure), activity: "" });
   }
