@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.util.concurrent.Futures;
 import io.grpc.Channel;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.offline.EntryText;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.access.AcceptInvitationRequest;
 import io.rialto.proto.access.CreateInvitationRequest;
 import io.rialto.proto.access.InvitationReply;
@@ -33,6 +35,7 @@ import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -180,7 +183,21 @@ class RosterTest {
       assertThat(node.machine.log().toString())
           .contains("card: ")
           .doesNotContain(anns, anns.replace("-", ""));
+      assertThat(inspected(node))
+          .contains("PUT_STUDENTS ann, Bob", "MAKE_CARDS ann, Bob", "REVOKE_CARDS ann, Bob")
+          .doesNotContain("Ann", "Period");
     }
+  }
+
+  /** As {@code rialto inspect} shows the log. */
+  private static String inspected(TestNode node) {
+    return node.machine.log().stream()
+        .map(
+            entry ->
+                new EntryText(Optional.empty())
+                    .all(new Stored(1, 1, entry.toByteString(), List.of())))
+        .toList()
+        .toString();
   }
 
   @Test
