@@ -1,7 +1,7 @@
 // The class list as the console joins it, and the dialog that edits a student.
 import { html } from "./lit-html.js";
 import { apply, tell } from "./admin.js";
-import { polled, rules } from "./calls.js";
+import { polled } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { ask } from "./link.js";
 import { storedClosing } from "./standings.js";
@@ -28,7 +28,7 @@ export const hasClassList = () => isAdministrator() && state.who?.isClosed === t
 export const readClass = () => ask("class", {});
 
 /** @returns {{ value: ClassList | null, fault: string }} */
-export const classList = () => polled("class", POLL_MILLIS, readClass, `${rules()?.closesMillis} ${storedClosing()?.corrections}`);
+export const classList = () => polled("class", POLL_MILLIS, readClass, storedClosing()?.corrections);
 
 /** @param {Student} student */
 export const nameOf = ({ name, user }) => name || user;
