@@ -219,6 +219,12 @@ class ClassPageTest {
     assertThat(page.locator("#class-summary")).containsText("2 students, 1 not logged in");
     press("Edit cy");
     page.fill("dialog [name=name]", "Сай Янг");
+    page.route(
+        "**/call/edit-student",
+        route -> fulfill(route, "{\"name\": \"UNAVAILABLE\", \"message\": \"no leader\"}"),
+        new Page.RouteOptions().setTimes(1));
+    page.click("dialog .main");
+    assertThat(page.locator("dialog .caution")).hasText("no leader");
     page.click("dialog .main");
     assertThat(page.locator(".class tbody th a")).hasText(new String[] {"Dee Li", "Сай Янг"});
     assertThat(page.waitForDownload(() -> press("Download gradebook CSV")).path())
@@ -299,6 +305,7 @@ class ClassPageTest {
           .setStatus("completed")
           .setAmountCents(500_00);
     }
+    ranking.getAccountsBuilder(0).getPortfolioBuilder().setGrossDepositsCents(100_500_00);
     replies.put("ListTransfers", transfers.build());
     open("root", 10, "#class");
 

@@ -153,8 +153,9 @@ function button(text, act, { isOff = false, label = text } = {}) {
 /** @param {Student} student */
 export const takeBackButton = (student) => button("Take back deposit", () => takeBack(student), { label: `Take back deposit of ${student.user}` });
 
-/** @param {import("./class-reset.js").Round} round */
-function interruption(round) {
+export function interruptedReset() {
+  const round = unfinishedRound();
+  if (round === null || isResetting()) return "";
   const abandon = () => {
     storeRound(null);
     tell("The other accounts stay as they are.");
@@ -167,15 +168,13 @@ function interruption(round) {
 
 /** @param {string | null} group the chosen one; null for all @param {boolean} isFinal whether the final ranking is stored */
 export function actionsPanel(group, isFinal) {
-  const round = isResetting() ? null : unfinishedRound();
   const item = (/** @type {unknown} */ control, /** @type {string} */ note) => html`<li>${control}<p class="note">${note}</p></li>`;
   const ending = hasClosed() ? "The contest has ended." : hasOpened() ? "Stops all trading, and stores the final ranking." : "The contest has not opened yet.";
   return panel(
     "class-actions",
     "Run the contest",
-    html`${round ? interruption(round) : ""}
-      <ul>
-        ${item(button("Reset everybody", () => resetEverybody(group), { isOff: round !== null }), `After a practice round, each student${within(group)} starts again.`)}
+    html`<ul>
+        ${item(button("Reset everybody", () => resetEverybody(group), { isOff: unfinishedRound() !== null }), `After a practice round, each student${within(group)} starts again.`)}
         ${item(button("End the contest now", endContest, { isOff: hasClosed() || !hasOpened() }), ending)}
         ${item(
           button("Leave out those who never traded", () => leaveOutIdle(group), { isOff: !isFinal }),

@@ -5,7 +5,7 @@ import { adminPage, panel, tell } from "./admin.js";
 import { cents, money } from "./amounts.js";
 import { rules } from "./calls.js";
 import { cardsPanel } from "./cards.js";
-import { actionsPanel, takeBackButton } from "./class-actions.js";
+import { actionsPanel, interruptedReset, takeBackButton } from "./class-actions.js";
 import { hasClosed } from "./contest.js";
 import { download } from "./csv.js";
 import { whole } from "./figures.js";
@@ -90,7 +90,7 @@ function row(student, list, groups) {
     trades === null ? UNKNOWN : whole(trades),
     whole(stocks),
     lastTradeAt === null ? (trades === null ? UNKNOWN : "–") : moment(lastTradeAt),
-    html`${action("Edit", () => editStudent(student, groups), { label: `Edit ${user}` })} ${student.hasAccount && !hasClosed() ? takeBackButton(student) : ""}`,
+    html`${action("Edit", () => editStudent(student, groups), { label: `Edit ${user}` })} ${(hasDeposits || (student.hasAccount && grossDeposits === null)) && !hasClosed() ? takeBackButton(student) : ""}`,
   ];
 }
 
@@ -126,8 +126,14 @@ function studentsPanel(list, students, group, fault) {
   return panel(
     "class",
     "Class",
-    html`${filters(groups, group)}
-      <div class="class-head">${summary(students, list, fault)} ${action("Download gradebook CSV", () => exportCsv(group), { kind: "main" })}</div>
+    html`${interruptedReset()} ${filters(groups, group)}
+      <div class="class-head">
+        ${summary(students, list, fault)}
+        <p class="buttons">
+          ${action("Download gradebook CSV", () => exportCsv(group), { kind: "main" })}
+          <button @click=${() => document.querySelector(".class-actions")?.scrollIntoView()}>Go to actions</button>
+        </p>
+      </div>
       ${table(COLUMNS, rows, ({ user }) => user, (student) => row(student, list, groups), "No student matches.")}
       ${rows.length < found.length
         ? html`<p class="buttons">

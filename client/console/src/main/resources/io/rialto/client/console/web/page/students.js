@@ -1,7 +1,7 @@
 // The class list as the console joins it, and the dialog that edits a student.
 import { html } from "./lit-html.js";
-import { apply, tell } from "./admin.js";
-import { polled } from "./calls.js";
+import { tell } from "./admin.js";
+import { polled, refresh } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { ask } from "./link.js";
 import { storedClosing } from "./standings.js";
@@ -36,17 +36,44 @@ export const nameOf = ({ name, user }) => name || user;
 /** @param {Student[]} students @returns {string[]} with "" if somebody has none */
 export const groupsOf = (students) => [...new Set(students.map(({ group }) => group))].sort(new Intl.Collator("en", { numeric: true }).compare);
 
-/** Sends only what was changed: the row may be out of date. @param {Student} student @param {string[]} groups */
-export async function editStudent(student, groups) {
+/** @param {Record<string, unknown>} values @param {string[]} groups @param {string} fault */
+const detailFields = (values, groups, fault) =>
+  html`${DETAILS.map(
+      ([name, label, lengthMax]) =>
+        html`<label class="field">${label}
+          <input name=${name} dir="auto" autocomplete="off" spellcheck="false" maxlength=${lengthMax} list=${name === "group" ? "groups" : ""} .value=${values[name]}>
+        </label>`,
+    )}
+    <datalist id="groups">${groups.filter(Boolean).map((group) => html`<option value=${group}></option>`)}</datalist>
+    ${fault && html`<p class="caution">${fault}</p>`}`;
+
+/** @param {string} user @param {object} changes @returns {Promise<string>} why they are not known to be saved; empty if they are */
+async function save(user, changes) {
+  try {
+    const { name, message } = await ask("edit-student", { user, ...changes });
+    return name === "OK" ? "" : message.replace(`${name}: `, "") || name;
+  } catch (failure) {
+    return /** @type {Error} */ (failure).message;
+  } finally {
+    refresh();
+  }
+}
+
+/**
+ * Sends only what was changed: the row may be out of date. After a failure, the dialog returns with what was typed.
+ *
+ * @param {Student} student
+ * @param {string[]} groups
+ * @param {Record<string, unknown>} values
+ * @returns {Promise<void>}
+ */
+export async function editStudent(student, groups, values = student, fault = "") {
   tell("");
-  const fields = DETAILS.map(
-    ([name, label, lengthMax]) =>
-      html`<label class="field">${label}
-        <input name=${name} dir="auto" autocomplete="off" spellcheck="false" maxlength=${lengthMax} list=${name === "group" ? "groups" : ""} .value=${student[name]}>
-      </label>`,
-  );
-  const body = html`${fields}<datalist id="groups">${groups.filter(Boolean).map((group) => html`<option value=${group}></option>`)}</datalist>`;
-  const typed = await confirmed(`Edit ${student.user}`, body, "Save");
-  const changes = Object.fromEntries(DETAILS.flatMap(([name]) => (typed === null || typed[name] === student[name] ? [] : [[name, typed[name]]])));
-  if (Object.keys(changes).length > 0) await apply("edit-student", { user: student.user, ...changes }, () => `${student.user} is saved.`);
+  const typed = await confirmed(`Edit ${student.user}`, detailFields(values, groups, fault), "Save");
+  if (typed === null) return;
+  const changes = Object.fromEntries(DETAILS.map(([name]) => [name, typed[name]]).filter(([name, text]) => text !== student[/** @type {keyof Student} */ (name)]));
+  if (Object.keys(changes).length === 0) return;
+  const refusal = await save(student.user, changes);
+  if (refusal === "") tell(`${student.user} is saved.`);
+  else await editStudent(student, groups, typed, refusal);
 }
