@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,6 +58,9 @@ final class ClassCardsVerb extends ClassCall {
   @Option(names = "--revoke", description = "End their cards, and make none.")
   private boolean revoke;
 
+  /** How many have each name: their cards must not be mixed up. */
+  private final Map<String, Integer> namesakes = new HashMap<>();
+
   @Override
   int work(AccessClient access, Console console) throws IOException {
     Duration life =
@@ -64,7 +69,9 @@ final class ClassCardsVerb extends ClassCall {
             .orElseThrow(
                 () -> new IllegalArgumentException("--expires-in is a time from 1m to 14d"));
     String address = consoleUrl(url);
-    List<Student> students = chosen(Students.read(access).all());
+    List<Student> users = Students.read(access).all();
+    users.forEach(user -> namesakes.merge(user.getDetails().getName(), 1, Integer::sum));
+    List<Student> students = chosen(users);
     long valid = students.stream().filter(student -> student.getCardEndMillis() != 0).count();
     if (valid > 0) {
       String effect = valid + (valid == 1 ? " card" : " cards") + " will stop working";
@@ -162,6 +169,7 @@ final class ClassCardsVerb extends ClassCall {
         .addObject()
         .put("user", card.getUser())
         .put("name", student.getName())
+        .put("number", student.getNumber())
         .put("group", student.getGroup())
         .put("code", card.getCode())
         .put("expiresAt", endMillis);
@@ -169,8 +177,9 @@ final class ClassCardsVerb extends ClassCall {
       return;
     }
     String address = details.get("url").asText();
+    String number = namesakes.get(student.getName()) > 1 ? " " + student.getNumber() : "";
     List.of(
-            (student.getName() + "    " + student.getGroup()).strip(),
+            (student.getName() + number + "    " + student.getGroup()).strip(),
             "  Open "
                 + (address.isEmpty() ? "the console" : address)
                 + " and choose \"Use a login card\".",

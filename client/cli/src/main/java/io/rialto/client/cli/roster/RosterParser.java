@@ -31,7 +31,7 @@ public final class RosterParser {
 
   /** What reports and gradebooks put among the students. */
   private static final Pattern NO_STUDENT =
-      Pattern.compile("(?i)(total|totals|sum|count)([ :].*)?|points possible|# .*");
+      Pattern.compile("(?i)(total|totals|sum|count)([ :].*)?|points possible|# .*|```.*|[-=_:]{3,}");
 
   private RosterParser() {}
 

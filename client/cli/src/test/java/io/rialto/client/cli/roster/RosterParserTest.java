@@ -47,6 +47,7 @@ class RosterParserTest {
           No.,Student,ID,SIS User ID/1,Ada,77,0045            => Ada::0045:
           Name,Number/Ada,="0045"/'李,'0046                    => Ada::0045:/李::0046:
           Name,Smith/Name,Group/Ada,A/Name,Group/Total: 1     => Ada:::A
+          Name|Group/---|---/Ada|A/```                        => Ada:::A
           Last,First/Sum,Li/Count,Basie                       => Li Sum:::/Basie Count:::
           "Name,Group"/"Ada,Period 3"                         => Ada:::Period 3
           Name,Group/"=SUM(1,2)",A/<b>Ada<b>,@B               => =SUM(1,2):::A/<b>Ada<b>:::@B

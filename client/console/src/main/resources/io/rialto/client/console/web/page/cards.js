@@ -93,17 +93,18 @@ async function close() {
   change({});
 }
 
-/** @param {Card} card */
-const card = ({ student, code, url, expiresAt }) =>
+/** @param {Card} card @param {boolean} hasNamesake whose card must not be mixed up with this one */
+const card = ({ student, code, url, expiresAt }, hasNamesake) =>
   html`<article class="login-card">
-    <header><b dir="auto">${nameOf(student)}</b> <bdi>${student.group}</bdi></header>
+    <header><b dir="auto">${nameOf(student)}</b> ${hasNamesake ? student.number : ""} <bdi>${student.group}</bdi></header>
     <p>Open <b>${url}</b> and choose “Use a login card”.</p>
     <p><span>Login</span> <code>${student.user}</code></p>
     <p><span>Code</span> <code>${code}</code></p>
     <footer>The code works once, until ${EXPIRY.format(expiresAt)}. After that, log in with the name <b>${student.user}</b> and your own password.</footer>
   </article>`;
 
-const sheet = () =>
+/** @param {Set<string>} sharedNames */
+const sheet = (sharedNames) =>
   html`<p class="buttons">
       <button class="main" @click=${() => print()}>Print ${cards(made.length)}</button> ${action("Close", close)}
       <span class="faint">Print them now: the codes are shown only once.</span>
@@ -111,7 +112,10 @@ const sheet = () =>
     ${/^(127[.]|localhost$|\[::1\])/u.test(new URL(made[0].url).hostname)
       ? html`<p class="fault">The address on these cards works only on this host. Phones need the console's public URL.</p>`
       : ""}
-    <div class="card-sheet" tabindex="0">${made.map(card)}</div>`;
+    <div class="card-sheet" tabindex="0">${made.map((each) => card(each, sharedNames.has(each.student.name)))}</div>`;
+
+/** @param {Student[]} students sorted by name */
+const sharedNamesOf = (students) => new Set(students.map(({ name }) => name).filter((name, i, names) => name === names[i - 1]));
 
 /** @param {Student[]} students those of the chosen group */
 export function cardsPanel(students) {
@@ -137,6 +141,6 @@ export function cardsPanel(students) {
         ${action(`Make ${cards(wanted.length)}`, () => make(wanted), { kind: made.length === 0 ? "main" : "", isOff: isBusy || wanted.length === 0 })}
         ${holders.length > 0 ? action(`Revoke ${cards(holders.length)}`, () => revoke(holders), { isOff: isBusy }) : ""}
       </p>
-      ${made.length > 0 ? sheet() : ""}`,
+      ${made.length > 0 ? sheet(sharedNamesOf(students)) : ""}`,
   );
 }
