@@ -31,7 +31,8 @@ public final class RosterParser {
 
   /** What reports and gradebooks put among the students. */
   private static final Pattern NO_STUDENT =
-      Pattern.compile("(?i)(total|totals|sum|count)([ :].*)?|points possible|# .*|```.*|[-=_:]{3,}");
+      Pattern.compile(
+          "(?i)(total|totals|sum|count)([ :].*)?|points possible|# .*|```.*|[-=_:]{3,}");
 
   private RosterParser() {}
 
@@ -211,7 +212,7 @@ public final class RosterParser {
     return NO_STUDENT.matcher(filled.get(0)).matches()
         && !filled.get(0).matches("(?i)(sum|count) \\p{L}+")
         && (filled.size() == 1 || layout.value(row, Column.LOGIN).isEmpty())
-        && filled.stream().skip(1).noneMatch(value -> value.matches("[\\p{L} -]+"));
+        && filled.stream().skip(1).noneMatch(value -> value.matches("\\p{L}[\\p{L} -]*"));
   }
 
   private static void requireUnique(
