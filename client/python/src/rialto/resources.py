@@ -193,6 +193,15 @@ class Rules:
 
 
 @dataclass(frozen=True)
+class UnhaltedMove:
+    """A price move that halted nothing, because nobody held the stock or had ordered it."""
+
+    time_millis: int
+    from_price_cents: int
+    to_price_cents: int
+
+
+@dataclass(frozen=True)
 class Action:
     """A reset, split or settlement. Its status is running, completed or rejected."""
 
@@ -214,6 +223,8 @@ class Action:
     capped_holdings: int
     duplicate: bool = field(default=False, compare=False)
     """Whether the command that returned it had been applied before."""
+    bought_after_move: UnhaltedMove | None = None
+    """A warning: somebody has bought after this move. If it was the split, those were new shares already."""
 
 
 @dataclass(frozen=True)
@@ -260,6 +271,8 @@ class Portfolio:
     price_source: str
     available_cents: int | None = None
     """The cash that can be spent. None in a ranking, and from a node of 0.2.0."""
+    resets: int = 0
+    """How often the account has been reset since storage format 10."""
 
 
 @dataclass(frozen=True)

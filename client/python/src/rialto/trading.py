@@ -30,6 +30,7 @@ from .resources import (
     Ranking,
     Rules,
     Transfer,
+    UnhaltedMove,
 )
 
 T = TypeVar("T")
@@ -297,11 +298,11 @@ class Trading:
     def actions(self) -> Iterator[Action]:
         """Resets, splits and settlements, newest first; for administrators."""
         pages = self._pages(calls.ListActionsRequest(), calls.ActionPage)
-        return (_read(Action, each) for page in pages for each in page.actions)
+        return (_action(each) for page in pages for each in page.actions)
 
     def _act(self, user: str, request: Any) -> Action:
         reply = self._calls.command(user, request)
-        action = _read(Action, calls.ActionReply.FromString(reply.body).action, duplicate=reply.duplicate)
+        action = _action(calls.ActionReply.FromString(reply.body).action, duplicate=reply.duplicate)
         if reply.code == OK:
             return action
         rejected = rejection(reply)
@@ -411,9 +412,14 @@ def _ranked(read: calls.RankedAccount) -> RankedAccount:
     return _read(RankedAccount, read, portfolio=_portfolio(read.portfolio), **ranks)
 
 
+def _action(read: calls.Action, *, duplicate: bool = False) -> Action:
+    move = _read(UnhaltedMove, read.bought_after_move) if read.HasField("bought_after_move") else None
+    return _read(Action, read, bought_after_move=move, duplicate=duplicate)
+
+
 def _event(read: calls.Event) -> Event:
     order = _read(Order, read.order) if read.HasField("order") else None
     transfer = _read(Transfer, read.transfer) if read.HasField("transfer") else None
-    action = _read(Action, read.action) if read.HasField("action") else None
+    action = _action(read.action) if read.HasField("action") else None
     halt = _read(Halt, read.halt) if read.HasField("halt") else None
     return _read(Event, read, order=order, transfer=transfer, action=action, halt=halt)
