@@ -760,7 +760,7 @@ components:
         - type: object
           properties: *commandFields
     Shortage:
-      description: Money for INSUFFICIENT_FUNDS, a count for INSUFFICIENT_SHARES, and otherwise null.
+      description: Money for INSUFFICIENT_FUNDS and the detail POSITION_LIMIT, a count for INSUFFICIENT_SHARES, and otherwise null.
       # For openapi-generator, which overlooks a nullable alternative. `nullable` itself would need a single type.
       x-nullable: true
       anyOf:

@@ -36,7 +36,8 @@ class RialtoError(Exception):
 class RejectedError(RialtoError):
     """A rule failed (1xxx to 5xxx), and sending the same again does not help.
 
-    `needed` and `available` are cents with INSUFFICIENT_FUNDS, shares with INSUFFICIENT_SHARES, else 0. `log_index`
+    `needed` and `available` are cents with INSUFFICIENT_FUNDS or the detail POSITION_LIMIT, shares with
+    INSUFFICIENT_SHARES, else 0. `log_index`
     says where the rejection stands in the log, 0 if it is not there. `detail` is empty, or says more than the code,
     such as "UNKNOWN_SYMBOL" with NO_VALID_QUOTE.
     """

@@ -33,9 +33,16 @@ public final class FormatRefusal {
     return needs(9, code, message);
   }
 
+  /** Whether the call needs format 10. */
+  public static boolean needsFormat10(int code, String message) {
+    return needs(10, code, message);
+  }
+
+  /** A comma follows the number of a format that is in development. */
   private static boolean needs(int format, int code, String message) {
     return code == ResultCode.OVERLOADED_VALUE
         && message.startsWith("rialto.calls.")
-        && message.contains(" needs storage format " + format + ":");
+        && (message.contains(" needs storage format " + format + ":")
+            || message.contains(" needs storage format " + format + ","));
   }
 }

@@ -87,6 +87,9 @@ abstract class CallVerb implements Callable<Integer> {
       complain(
           "this needs storage format 8, which the cluster does not have: upgrade all nodes, then"
               + " run ./rialto cluster upgrade");
+    } else if (FormatRefusal.needsFormat10(reply.getCodeValue(), reply.getMessage())) {
+      complain(
+          "this needs storage format 10, which the cluster does not have; see docs/operating/upgrade.md");
     } else if (FormatRefusal.needsNewerNodes(reply.getCodeValue(), reply.getMessage())) {
       complain(FormatRefusal.NODES_TOO_OLD);
     } else {

@@ -91,7 +91,8 @@ public final class ReplyJson {
 
   /** Money as decimal strings, shares as numbers: the code says which is short. */
   private static void putShortage(ObjectNode json, Reply reply) {
-    switch (reply.getCode()) {
+    boolean isOverLimit = reply.getReason().equals("POSITION_LIMIT");
+    switch (isOverLimit ? ResultCode.INSUFFICIENT_FUNDS : reply.getCode()) {
       case INSUFFICIENT_FUNDS ->
           json.put("needed", Money.format(reply.getNeeded()))
               .put("available", Money.format(reply.getAvailable()));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 /** The contest's times, its final ranking and the exports, against a scripted node. */
@@ -106,6 +107,43 @@ class ContestVerbsTest {
 
     assertThat(run.exitCode()).isEqualTo(ExitCodes.RETRY);
     assertThat(run.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {": run it", ", which is in development"})
+  void aLimitAndANameAreSentOnceAndTheirFormatIsNamed(String advice) {
+    node.answer(Rules.newBuilder());
+    node.replies.add(
+        Reply.newBuilder()
+            .setCode(ResultCode.OVERLOADED)
+            .setMessage("rialto.calls.v1.SetRulesRequest needs storage format 10" + advice)
+            .build());
+
+    assertThat(run("rules set --position-limit 25 --contest-name Cup").error())
+        .hasLineCount(1)
+        .contains("storage format 10");
+    assertThat(node.requests)
+        .map(sent -> sent.getCommand().getCall().getBody())
+        .containsExactly(
+            SetRulesRequest.newBuilder()
+                .setPositionLimitPercent(25)
+                .setContestName("Cup")
+                .build()
+                .toByteString());
+  }
+
+  @Test
+  void theFiguresOfThePositionLimitAreMoneyInJson() {
+    node.replies.add(
+        Reply.newBuilder()
+            .setCode(ResultCode.RULE_FAILED)
+            .setReason("POSITION_LIMIT")
+            .setNeeded(6_00)
+            .setAvailable(5_00)
+            .build());
+
+    assertThat(run("orders place ann buy ABC 1 --json").out())
+        .contains("\"needed\":\"6.00\",\"available\":\"5.00\"");
   }
 
   @Test

@@ -410,7 +410,8 @@ final class RetryingCall<Q, R> {
     if (isOver()
         || isForTheCallerToWait(note)
         || FormatRefusal.needsFormat8(note.code(), note.message())
-        || FormatRefusal.needsFormat9(note.code(), note.message())) {
+        || FormatRefusal.needsFormat9(note.code(), note.message())
+        || FormatRefusal.needsFormat10(note.code(), note.message())) {
       giveUp();
       return;
     }

@@ -132,9 +132,7 @@ class GroupRulesAgreeWithTheNaiveModelTest {
       result.results().forEach(this::noteResult);
       both.actions()
           .forEach(action -> met.add(action.getCappedHoldings() > 0 ? "capped cash" : ""));
-      if (format == 7) {
-        both.portfolios().forEach(this::notePortfolio);
-      }
+      both.portfolios().forEach(this::notePortfolio);
       both.checkSummaries();
     }
     both.checkAccounts();
