@@ -87,6 +87,28 @@ class EntryAssemblyTest {
   }
 
   @Test
+  void aLargePartOfAClassListWaitsForAnEntryWithRoom() {
+    String name = "a".repeat(140_000);
+    try (LocalMachine machine = new LocalMachine("n1")) {
+      EntryAssembly assembly = assemblyOf(machine);
+      for (int part = 0; part < 4; part++) {
+        assembly.add(
+            Operations.order(
+                Caller.NOBODY,
+                it -> it.getPutStudentsBuilder().addStudentsBuilder().setName(name),
+                null));
+      }
+      EntryBuilder first = new EntryBuilder("n1", FETCHED_MILLIS);
+      EntryBuilder second = new EntryBuilder("n1", FETCHED_MILLIS);
+      assembly.fill(first, 1, FETCHED_MILLIS);
+      assembly.fill(second, 2, FETCHED_MILLIS);
+
+      assertThat(first.operations()).hasSize(3);
+      assertThat(second.operations()).hasSize(1);
+    }
+  }
+
+  @Test
   void quotesThatRunOutTogetherAreAskedForEachAtAMomentOfItsOwn() {
     List<ArmedSymbol> armed = new ArrayList<>();
     for (int symbol = 0; symbol < SYMBOLS; symbol++) {
