@@ -72,6 +72,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * every typed call. Both lists come from the schemas, so a new one is tried too.
  */
 @Tag("full")
+@Tag("suite-clients")
 @Isolated("sets a system property, and reads the log on standard error")
 class RosterPrivacyTest {
   private static final String LOGIN = "student7";
