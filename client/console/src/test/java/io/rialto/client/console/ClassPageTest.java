@@ -12,6 +12,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.Media;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.cli.RankingCsv;
 import io.rialto.client.console.ops.ConsoleOptions;
@@ -232,6 +233,31 @@ class ClassPageTest {
         .startsWith("\uFEFFname,")
         .contains("\"Dee Li\",\"'0045\",\"Period 4\"", "\"Сай Янг\"")
         .doesNotContain("Period 3");
+  }
+
+  @Test
+  void theTeacherImportsARosterAndPrintsOnlyTheCards() throws IOException {
+    open("root", 10, "#class");
+
+    // Its ignored column makes it larger than any other call may be.
+    page.fill(
+        ".roster textarea",
+        "Name,Group,Note\nCy Young,Period 5\n<i>Eve</i>,Period 5," + "x".repeat(300_000));
+    page.click(".roster form .main");
+    assertThat(page.locator("#roster-summary")).containsText("1 new, 1 to decide");
+    String login = page.locator(".roster [data-heading=Login]").last().innerText();
+    page.getByLabel("Decision for line 2").selectOption("cy");
+    assertThat(page.locator("#roster-summary")).containsText("1 new, 1 changed");
+    press("Import");
+    press("Make 2 cards");
+    page.click("dialog .main");
+
+    assertThat(page.locator(".login-card header b")).hasText(new String[] {"Dee Li", "<i>Eve</i>"});
+    assertThat(page.locator(".login-card code").last()).hasText("CODE-" + login);
+    assertThat(node.roster.details("cy").getGroup()).isEqualTo("Period 5");
+    assertThat(Chromium.faults(page)).isEmpty();
+    page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+    assertThat(page.innerText("body").strip()).isEqualTo(page.innerText(".card-sheet").strip());
   }
 
   /** As a cluster: a client id keeps its first verdict, also a rejection. */

@@ -1,8 +1,11 @@
 package io.rialto.client.scripted;
 
 import io.grpc.stub.StreamObserver;
+import io.rialto.proto.roster.CardsReply;
 import io.rialto.proto.roster.ListStudentsRequest;
+import io.rialto.proto.roster.MakeCardsRequest;
 import io.rialto.proto.roster.PutStudentsRequest;
+import io.rialto.proto.roster.RevokeCardsRequest;
 import io.rialto.proto.roster.RosterGrpc;
 import io.rialto.proto.roster.RosterReply;
 import io.rialto.proto.roster.Student;
@@ -16,7 +19,7 @@ import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.TreeMap;
 
-/** A class list in memory, whose existing students can be listed and edited. Thread-safe. */
+/** A class list in memory, which checks nothing but the revision. Thread-safe. */
 public final class ScriptedRoster extends RosterGrpc.RosterImplBase {
   /** Small, so that a few students take several pages. */
   private static final int PAGE_STUDENTS = 3;
@@ -74,10 +77,42 @@ public final class ScriptedRoster extends RosterGrpc.RosterImplBase {
       reply.setCode(ResultCode.RULE_FAILED).setReason("ROSTER_CHANGED");
     } else {
       for (StudentChange change : request.getChangesList()) {
-        put(students.get(change.getUser()).toBuilder().setDetails(change.getDetails()));
+        Student.Builder student =
+            change.getIsNew()
+                ? student(change.getUser(), "", "", "").setHasPassword(false)
+                : students.get(change.getUser()).toBuilder();
+        if (change.hasImportedAs()) {
+          student.setImportedAs(change.getImportedAs());
+        }
+        put(student.setDetails(change.getDetails()));
       }
     }
     response.onNext(reply.build());
     response.onCompleted();
+  }
+
+  /** A card's code is {@code CODE-} and its user, and log time stays at 0. */
+  @Override
+  public synchronized void makeCards(
+      MakeCardsRequest request, StreamObserver<CardsReply> response) {
+    CardsReply.Builder reply = CardsReply.newBuilder().setEndMillis(request.getLifeMillis());
+    for (String user : request.getUsersList()) {
+      setCardEnd(user, request.getLifeMillis());
+      reply.addCardsBuilder().setUser(user).setCode("CODE-" + user);
+    }
+    response.onNext(reply.build());
+    response.onCompleted();
+  }
+
+  @Override
+  public synchronized void revokeCards(
+      RevokeCardsRequest request, StreamObserver<RosterReply> response) {
+    request.getUsersList().forEach(user -> setCardEnd(user, 0));
+    response.onNext(RosterReply.getDefaultInstance());
+    response.onCompleted();
+  }
+
+  private void setCardEnd(String user, long millis) {
+    students.put(user, students.get(user).toBuilder().setCardEndMillis(millis).build());
   }
 }
