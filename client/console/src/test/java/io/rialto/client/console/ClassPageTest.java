@@ -214,6 +214,8 @@ class ClassPageTest {
     assertThat(page.locator(".class .halt"))
         .hasText(new String[] {"no trades", "not logged in", "no trades"});
     assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    assertThat(page.locator(".class").evaluate("(panel) => panel.scrollWidth - panel.clientWidth"))
+        .isEqualTo(0);
     assertThat(Chromium.faults(page)).isEmpty();
 
     page.selectOption(".class [name=group]", "Period 4");

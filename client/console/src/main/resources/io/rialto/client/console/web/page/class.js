@@ -131,7 +131,7 @@ function studentsPanel(list, students, group, fault) {
         ${summary(students, list, fault)}
         <p class="buttons">
           ${action("Download gradebook CSV", () => exportCsv(group), { kind: "main" })}
-          <button @click=${() => document.querySelector(".class-actions")?.scrollIntoView()}>Go to actions</button>
+          <button @click=${() => document.querySelector(".class + *")?.scrollIntoView()}>Go to actions</button>
         </p>
       </div>
       ${table(COLUMNS, rows, ({ user }) => user, (student) => row(student, list, groups), "No student matches.")}
