@@ -34,6 +34,7 @@ class LimitsReferenceTest {
           "raft-node/trading",
           "raft-node/server",
           "client/sdk",
+          "client/cli",
           "client/console",
           "quote-proxy",
           "workloads",
