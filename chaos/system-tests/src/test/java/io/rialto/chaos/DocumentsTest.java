@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class DocumentsTest {
   private static final Path ROOT = BuiltPrograms.root();
   private static final Pattern TEST =
-      Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.(\\w+))?`");
+      Pattern.compile("`((?=\\w*[a-z])[A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.(\\w+))?`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| (P\\d) \\|(.*)$");
   private static final Pattern CLASS_OUTSIDE_THE_GATE =
       Pattern.compile("(?m)^@Tag\\(\"(extended|suite-)");

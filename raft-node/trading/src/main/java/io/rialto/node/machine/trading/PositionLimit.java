@@ -7,6 +7,7 @@ import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +37,7 @@ record PositionLimit(StateReader state, Rules rules) {
   }
 
   PositionRoom room(Account account, String symbol) {
-    return room(account, symbol, Set.of());
+    return room(account, symbol, Collections.emptySortedSet());
   }
 
   /** The same for an account in which the end of the orders with these ids is anticipated. */
