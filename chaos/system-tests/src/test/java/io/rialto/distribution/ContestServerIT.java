@@ -34,6 +34,10 @@ class ContestServerIT {
       "curl --silent --show-error --fail-with-body --max-time 60 --cacert"
           + " /var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt ";
 
+  /** Only an account can ask for a price. */
+  private static final String DEPOSIT =
+      "{\"command\":\"ADD\",\"user\":\"root\",\"amount\":\"1.00\",\"requestId\":\"deposit\"}";
+
   @TempDir Path folder;
 
   @Test
@@ -55,6 +59,7 @@ class ContestServerIT {
       eventually(() -> host.ok(ROOT, CURL + LINK + secret));
       assertThat(useLink(host, secret)).contains("\"OK\"");
       assertThat(useLink(host, secret)).contains("WRONG_PASSWORD");
+      assertThat(call(host, "command", DEPOSIT)).contains("\"done\"");
       requireLoginAndPrice(host, "IBM");
 
       host.cutPowerAndBoot();
