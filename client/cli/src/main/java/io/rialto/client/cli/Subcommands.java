@@ -98,6 +98,8 @@ public final class Subcommands {
           "list-values",
           "list-holdings",
           "get-buying-power",
+          "get-split-warning",
+          "list-activity",
           "search-companies",
           "list-companies",
           "get-price-series");

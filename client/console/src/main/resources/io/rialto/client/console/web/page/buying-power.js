@@ -1,12 +1,13 @@
 // How many shares a buy can have, as the cluster computes it.
 import { html } from "./lit-html.js";
+import { logTime } from "./account.js";
 import { cents, parseAmount } from "./amounts.js";
 import { polled, query, rules } from "./calls.js";
 import { whole } from "./figures.js";
 import { newestPrice } from "./prices.js";
 import { dollars } from "./profit.js";
 import { state } from "./state.js";
-import { hasFormat10 } from "./stocks.js";
+import { hasFormat10, quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
@@ -14,6 +15,15 @@ import { hasFormat10 } from "./stocks.js";
  */
 
 const POLL_MILLIS = 5_000;
+
+/** How long a quote is valid. */
+export const QUOTE_MILLIS = 60_000;
+
+/** An order gets the valid quote, even if the chart has a newer price. @param {string} symbol @returns {number} 0 without any price */
+function marketCents(symbol) {
+  const quote = quoteOf(symbol);
+  return quote && logTime() - quote.fetchedAt < QUOTE_MILLIS ? cents(quote.price) : (newestPrice(symbol)?.cents ?? 0);
+}
 
 /**
  * @param {Ticket} ticket
@@ -23,7 +33,7 @@ const POLL_MILLIS = 5_000;
 export function buyingPower({ side, type, limit }, symbol) {
   if (!hasFormat10() || side !== "BUY" || symbol === "" || state.account === null) return null;
   const isMarket = type === "market";
-  const priceCents = isMarket ? (newestPrice(symbol)?.cents ?? 0) : cents(parseAmount(limit).amount || "0");
+  const priceCents = isMarket ? marketCents(symbol) : cents(parseAmount(limit).amount || "0");
   if (!isMarket && priceCents === 0) return null;
   const user = state.person;
   const load = async () => ({ ...(await query("GetBuyingPower", { user, symbol, type, priceCents })), priceCents });
@@ -43,7 +53,7 @@ export function fitLine(power, use) {
   const shares = power?.shares;
   if (power === null || shares === undefined) return "";
   const count = `${whole(Number(shares))} ${shares === "1" ? "share" : "shares"}`;
-  const cause = power.limitedBy === "cash" ? "by your cash" : `by the limit for one stock: ${dollars(power.positionRoomCents ?? "0")} left`;
+  const cause = power.limitedBy === "cash" ? "by your cash" : "by the limit for one stock";
   return html`<div id="fit">
     <dt>Most that fit<small>${cause}</small></dt>
     <dd>${shares === "0" ? count : html`<button type="button" class="plain" aria-label="Enter ${count}" @click=${() => use(shares)}>${count}</button>`}</dd>

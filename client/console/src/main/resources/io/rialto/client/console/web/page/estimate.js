@@ -1,7 +1,7 @@
 // What the order in the ticket would do, by the account and the last price.
 import { hasOrderTerms, logTime, pendingOf, standingOf } from "./account.js";
 import { cents, money, moneyOfCents, parseAmount } from "./amounts.js";
-import { roomText } from "./buying-power.js";
+import { QUOTE_MILLIS, roomText } from "./buying-power.js";
 import { hasTypedCalls, rules } from "./calls.js";
 import { hoursFault } from "./contest.js";
 import { whole } from "./figures.js";
@@ -18,7 +18,6 @@ import { heldSpelling, quoteOf } from "./stocks.js";
  *   total: bigint | null, basis: string, warnings: string[] }} Estimate
  */
 
-const QUOTE_MILLIS = 60_000;
 const RESERVE_PERCENT = 105n;
 
 /** @param {string} symbol in upper case @returns {string} why the cluster would refuse it; empty if it would not */
