@@ -1,5 +1,6 @@
 package io.rialto.node.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.ops.Limits;
@@ -7,23 +8,31 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Caps a log entry by the sizes of its commands' accounts, which the leader reads beforehand. Two
- * costs follow those: a summary lists the whole account, and a user's first command in an entry
- * ends all of that user's orders that are due. Used by the sequencer's thread.
+ * Caps a log entry by the sizes of its commands' accounts, which the leader reads beforehand. Three
+ * costs follow those: a summary lists the whole account, a user's first command in an entry ends
+ * all of that user's orders that are due, and a position limit has each buy add up the account.
+ * Used by the sequencer's thread.
  */
 public final class AccountCap implements EntryCap {
 
   /** A resolve repeats a summary, if its sequence was one. Finding that out takes a scan. */
   private static final long RESOLVE_LINES = Limits.ENTRY_SUMMARY_LINES_MAX / 16;
 
+  private static final String PLACE_ORDER = PlaceOrderRequest.getDescriptor().getFullName();
+  private static final String TAKE_BACK = TakeBackDepositRequest.getDescriptor().getFullName();
+
   private final ReplicatedMachine machine;
   private final Set<String> usersWithCountedOrders = new HashSet<>();
+  private Optional<Boolean> hasPositionLimit = Optional.empty();
   private boolean isEmpty;
   private long lines;
   private long orders;
@@ -35,6 +44,7 @@ public final class AccountCap implements EntryCap {
   @Override
   public void beginEntry() {
     usersWithCountedOrders.clear();
+    hasPositionLimit = Optional.empty();
     isEmpty = true;
     lines = 0;
     orders = 0;
@@ -62,11 +72,32 @@ public final class AccountCap implements EntryCap {
     boolean maySettle =
         TradingStatus.of(machine.standing()).armed() > Limits.ENTRY_ORDERS_DUE_MAX
             && usersWithCountedOrders.add(user);
-    if (isSummary || maySettle) {
+    boolean addsUp = mayBuy(command) && hasPositionLimit();
+    if (isSummary || maySettle || addsUp) {
       try (StateView view = machine.briefView()) {
-        lines += isSummary ? AccountReader.lineCount(view, user) + ahead : 0;
-        orders += maySettle ? AccountReader.openOrderCount(view, user) + ahead : 0;
+        lines += isSummary || addsUp ? AccountReader.lineCount(view, user) + ahead : 0;
+        orders += maySettle || addsUp ? AccountReader.openOrderCount(view, user) + ahead : 0;
       }
     }
+    if (command.getCall().getType().equals(TAKE_BACK)) {
+      // It may read about as many receipts, in its search for a reset.
+      orders += Limits.ENTRY_ORDERS_DUE_MAX;
+    }
+  }
+
+  private static boolean mayBuy(Command command) {
+    return command.getKind() == CommandKind.BUY
+        || command.getKind() == CommandKind.SET_BUY_AMOUNT
+        || command.getCall().getType().equals(PLACE_ORDER);
+  }
+
+  /** Read once for each entry. */
+  private boolean hasPositionLimit() {
+    if (hasPositionLimit.isEmpty() && machine.standing().has(Feature.POSITION_LIMIT)) {
+      try (StateView view = machine.briefView()) {
+        hasPositionLimit = Optional.of(AccountReader.hasPositionLimit(view));
+      }
+    }
+    return hasPositionLimit.orElse(false);
   }
 }

@@ -13,6 +13,8 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.trading.AccountCap;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
@@ -74,6 +76,35 @@ class LargeAccountsTest {
     assertThat(TradingStatus.of(machine.standing()).armed()).isEqualTo(17_000);
     assertThat(admitted(at -> waiting(add("u" + at, 1)), 0)).isEqualTo(16);
     assertThat(admitted(at -> waiting(add("u0", 1)), 0)).as("once each").isEqualTo(4_096);
+  }
+
+  @Test
+  void underAPositionLimitEachBuyCountsWithItsAccountsOrders() {
+    restOrders(machine, "alice");
+    Waiting buy = waiting(Commands.call("alice", PlaceOrderRequest.getDefaultInstance()));
+    assertThat(admitted(at -> buy, 0)).isEqualTo(4_096);
+
+    machine
+        .submit(
+            LogEntry.newBuilder()
+                .setFormatVersion(5)
+                .setRowForm(10)
+                .setStampMillis(NOW_MILLIS)
+                .build())
+        .join();
+    SetRulesRequest limit =
+        SetRulesRequest.newBuilder().setStartingCashCents(100).setPositionLimitPercent(25).build();
+    apply(machine, List.of(Commands.call("root", limit)));
+
+    assertThat(admitted(at -> buy, 0)).isEqualTo(16);
+    assertThat(admitted(at -> waiting(add("alice", 1)), 0)).isEqualTo(4_096);
+  }
+
+  @Test
+  void anEntryTakesBackOneDeposit() {
+    Command takeBack = Commands.call("alice", TakeBackDepositRequest.getDefaultInstance());
+
+    assertThat(admitted(at -> waiting(takeBack), 0)).isEqualTo(1);
   }
 
   private int admitted(IntFunction<Waiting> operations, int ahead) {

@@ -41,6 +41,11 @@ public final class AccountReader {
     return ReceiptCounts.of(reader, user).openOrders();
   }
 
+  /** Whether a buy walks over its account's holdings and orders; reads one row. */
+  public static boolean hasPositionLimit(StateReader reader) {
+    return new PositionLimit(reader, Settings.in(reader)).isOn();
+  }
+
   /** As the next command will find it; null if there is none. Changes are written nowhere. */
   static Account settled(StateReader reader, String user, long logTimeMillis) {
     Account account = Account.load(new UserRows(user, reader, RowSink.NOWHERE));

@@ -82,7 +82,7 @@ record UnchangedAccounts(ClosingRun.Parts parts, Closing closing) {
       if (rowCount > MachineLimits.VERIFIED_ROWS_MAX) {
         return tooMany;
       }
-      verified.add(Valuation.inputsOf(now));
+      verified.add(Valuation.inputsOf(now).toBuilder().clearResets().build());
     }
     return Optional.empty();
   }

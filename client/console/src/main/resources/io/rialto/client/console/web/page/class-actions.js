@@ -123,7 +123,7 @@ async function takeBack(student) {
     html`<li>
       <label><input type="radio" name="id" value=${id} required ?checked=${deposits.length === 1}><span><strong>${dollars(amountCents)}</strong> on ${moment(createdMillis)} ${memo}</span></label>
     </li>`;
-  const body = html`<p>The cash falls by the amount, and the return is as if it had never been paid in. The student needs that much available cash.</p>
+  const body = html`<p>The cash and the deposits fall by the amount. A profit or loss that the student has made with it stays. The student needs that much available cash.</p>
     <ul class="names" aria-label="Deposits">${deposits.map(choice)}</ul>`;
   const chosen = await confirmed(`Take back a deposit from ${nameOf(student)}?`, body, "Take back");
   if (chosen === null) return;
