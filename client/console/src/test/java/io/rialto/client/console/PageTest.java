@@ -464,7 +464,7 @@ class PageTest {
     assertThat(csv.toString().lines())
         .containsExactly(
             "time,account,activity,symbol,shares,price,amount,detail",
-            "1970-01-01T00:00:00.000Z,\"'=1+\"\"x\"\"\",Bought,\"^DJI\",2,2000.25,4000.50,\"'\t@a,b\"");
+            "1970-01-01T00:00:00.000Z,\"'=1+\"\"x\"\"\",Bought,\"'^DJI\",2,2000.25,4000.50,\"'\t@a,b\"");
   }
 
   @Test
