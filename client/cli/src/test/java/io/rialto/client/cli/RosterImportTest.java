@@ -128,6 +128,25 @@ class RosterImportTest {
   }
 
   @Test
+  void aNameThatHasLostLettersReplacesNoWholeOne() throws Exception {
+    imported("Thị Ánh,58,A", NONE);
+
+    Plan.Step step = plan("Th? Ánh,58,A", NONE).steps().get(0);
+
+    assertThat(step.status()).isEqualTo(Status.UNCHANGED);
+    assertThat(step.remarks()).singleElement().asString().contains("lost letters");
+  }
+
+  @Test
+  void aGroupKeepsItsFirstSpelling() throws Exception {
+    imported("Ada,1,Period 3", NONE);
+
+    assertThat(plan("Bob,2,period 3/Cy,3,Club/Di,4,CLUB", NONE).steps())
+        .extracting(step -> step.change().getDetails().getGroup())
+        .containsExactly("Period 3", "Club", "Club");
+  }
+
+  @Test
   void anEditOutlastsAnImportUnlessThatValueChangedInTheRow() throws Exception {
     String login = imported("Robert,1,A", NONE).get(2);
     StudentDetails edited =

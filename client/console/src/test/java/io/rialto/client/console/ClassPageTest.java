@@ -389,7 +389,7 @@ class ClassPageTest {
 
     page.fill("[name=person]", "Ann");
     page.keyboard().press("Enter");
-    assertThat(page.locator(".summary h2")).hasText("ann");
+    assertThat(page.locator(".summary h2")).hasText(Pattern.compile("Ann Ångström.? \\(ann\\)"));
     page.fill("form[name=add] input", "12.50");
     page.keyboard().press("Enter");
     assertThat(MakeTransferRequest.parseFrom(sent().getCall().getBody()).getAmountCents())

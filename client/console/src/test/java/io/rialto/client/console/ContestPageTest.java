@@ -668,7 +668,8 @@ class ContestPageTest {
     enterLimitBuyOfAHeldStock();
 
     assertThat(page.locator(".ticket .fault"))
-        .hasText("The limit for one stock is 4,000.00, and 1,200.00 is left for BRK.B.");
+        .hasText(
+            "This order is too large. The limit for one stock is 4,000.00, and 1,200.00 is left for BRK.B.");
     assertThat(page.locator(".ticket .main")).isDisabled();
     page.getByLabel("Enter 4 shares").click();
     assertThat(page.locator(".ticket [name=quantity]")).hasValue("4");

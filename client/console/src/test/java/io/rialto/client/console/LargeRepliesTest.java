@@ -64,6 +64,9 @@ class LargeRepliesTest {
 
   private final ReplyMemory.Lease others = MEMORY.lease();
 
+  /** The count is the whole process's, in which other tests have stopped consoles mid-reply. */
+  private final long bytesBefore = MEMORY.usedBytes();
+
   @BeforeAll
   static void start() throws Exception {
     node = new ScriptedNode(new ScriptedLog());
@@ -115,7 +118,7 @@ class LargeRepliesTest {
   @AfterEach
   void nothingStaysCounted() {
     others.close();
-    await().until(() -> MEMORY.usedBytes() == 0);
+    await().until(() -> MEMORY.usedBytes() <= bytesBefore);
   }
 
   @AfterAll

@@ -30,7 +30,7 @@ enum Column {
           + " pupilid number id matrikelnummer matricula"),
   GROUP(
       "group",
-      "group groupname period classperiod section class classname block homeroom form klasse"
+      "group groups groupname period classperiod section class classname block homeroom form klasse"
           + " gruppe classe groupe grupo");
 
   private static final Pattern IGNORED = Pattern.compile("\\([^()]*\\)|[\\s\\p{M}_.:#*'’-]");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  * repeated.
  */
 public final class Planner {
+  private static final String LOST_LETTERS =
+      "the name may have lost letters: save the sheet as CSV UTF-8";
+
   private final Choices choices;
   private final Matches matches;
   private final Logins logins;
@@ -56,10 +60,29 @@ public final class Planner {
         throw new RosterException(line, "it has no student, or two decisions");
       }
     }
-    Planner planner = new Planner(roster.rows(), users, choices);
+    List<Row> rows = withKnownGroups(roster.rows(), users);
+    Planner planner = new Planner(rows, users, choices);
     List<Step> steps = new ArrayList<>();
-    roster.rows().forEach(row -> steps.add(planner.step(row)));
+    rows.forEach(row -> steps.add(planner.step(row)));
     return new Plan(List.copyOf(steps), roster.notes(), choices.seed());
+  }
+
+  /** "period 3" is no second group beside "Period 3": the first spelling counts. */
+  private static List<Row> withKnownGroups(List<Row> rows, List<Student> users) {
+    Map<String, String> spellings = new HashMap<>();
+    Stream.concat(
+            users.stream().map(user -> user.getDetails().getGroup()), rows.stream().map(Row::group))
+        .forEach(group -> spellings.putIfAbsent(group.toLowerCase(Locale.ROOT), group));
+    return rows.stream()
+        .map(
+            row ->
+                new Row(
+                    row.line(),
+                    row.name(),
+                    row.login(),
+                    row.number(),
+                    spellings.get(row.group().toLowerCase(Locale.ROOT))))
+        .toList();
   }
 
   private Step step(Row row) {
@@ -146,7 +169,7 @@ public final class Planner {
       remarks.add("the ranking shows this login, which has the real name or number in it");
     }
     if (row.name().contains("?")) {
-      remarks.add("the name may have lost letters: save the sheet as CSV UTF-8");
+      remarks.add(LOST_LETTERS);
     }
     StudentChange change =
         asWritten(row)
@@ -167,16 +190,18 @@ public final class Planner {
     ImportedAs before = user.getImportedAs();
     StudentDetails stored = user.getDetails();
     String group = row.group().isEmpty() ? before.getGroup() : row.group();
+    boolean hasLostLetters = row.name().contains("?") && !before.getName().isEmpty();
+    String name = hasLostLetters ? before.getName() : row.name();
     StudentDetails details =
         StudentDetails.newBuilder()
-            .setName(row.name().equals(before.getName()) ? stored.getName() : row.name())
+            .setName(name.equals(before.getName()) ? stored.getName() : name)
             .setNumber(row.number().isEmpty() ? stored.getNumber() : row.number())
             .setGroup(group.equals(before.getGroup()) ? stored.getGroup() : group)
             .build();
     ImportedAs after =
-        Key.of(user).equals(Key.of(row.name(), group))
-            ? before.toBuilder().setName(row.name()).setGroup(group).build()
-            : next(row.name(), group);
+        Key.of(user).equals(Key.of(name, group))
+            ? before.toBuilder().setName(name).setGroup(group).build()
+            : next(name, group);
     StudentChange.Builder change =
         StudentChange.newBuilder().setUser(user.getUser()).setDetails(details).setImportedAs(after);
     boolean changes = !details.equals(stored) || !after.equals(before);
@@ -185,6 +210,9 @@ public final class Planner {
       remarks.add("only traders are changed");
       return new Step(
           row.line(), Status.UNCHANGED, change.setDetails(stored).build(), remarks, candidates);
+    }
+    if (row.name().contains("?")) {
+      remarks.add(LOST_LETTERS);
     }
     remark(remarks, "name", stored.getName(), details.getName());
     remark(remarks, "number", stored.getNumber(), details.getNumber());

@@ -19,6 +19,9 @@ const EXPIRY = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeSty
 /** The cluster cannot tell a code again. @type {Card[]} */
 let made = [];
 
+/** A choice that no login can be. */
+const WITHOUT_CARD = " ";
+
 /** A login; empty for everybody without a password. */
 let chosen = "";
 
@@ -121,7 +124,8 @@ const sharedNamesOf = (students) => new Set(students.map(({ name }) => name).fil
 export function cardsPanel(students) {
   const one = students.find(({ user }) => user === chosen);
   const waiting = students.filter(({ hasPassword, disabled }) => !hasPassword && !disabled);
-  const wanted = one ? [one] : waiting;
+  const late = waiting.filter(({ cardExpiresAt }) => cardExpiresAt === null);
+  const wanted = one ? [one] : chosen === WITHOUT_CARD ? late : waiting;
   const holders = (one ? [one] : students).filter(({ cardExpiresAt }) => cardExpiresAt !== null);
   const choose = (/** @type {Event} */ event) => {
     chosen = /** @type {HTMLSelectElement} */ (event.target).value;
@@ -133,7 +137,8 @@ export function cardsPanel(students) {
     html`<p class="note">With a card, a student chooses a password and logs in. It also helps one who has forgotten the password.</p>
       <label class="field">For
         <select name="card-for" @change=${choose}>
-          <option value="" .selected=${live(!one)}>Students without a password (${whole(waiting.length)})</option>
+          <option value="" .selected=${live(!one && chosen !== WITHOUT_CARD)}>Students without a password (${whole(waiting.length)})</option>
+          <option value=${WITHOUT_CARD} .selected=${chosen === WITHOUT_CARD}>Those of them without a valid card (${whole(late.length)})</option>
           ${students.map((student) => html`<option value=${student.user} .selected=${student === one}>${nameOf(student)} (${student.user})</option>`)}
         </select>
       </label>

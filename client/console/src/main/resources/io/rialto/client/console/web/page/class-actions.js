@@ -118,7 +118,7 @@ async function takeBack(student) {
   /** @type {{ transfers: Transfer[] }} */
   const { transfers } = await query("ListTransfers", { user: student.user, limit: TRANSFERS_MAX });
   const deposits = transfers.filter(({ type, status, takenBack }) => type === "deposit" && status === "completed" && !takenBack);
-  if (deposits.length === 0) throw new Error(`${nameOf(student)} has no deposit that can be taken back. Money from the older command ADD goes only with a reset.`);
+  if (deposits.length === 0) throw new Error(`${nameOf(student)} has no deposit that can be taken back. Other money, such as an earlier starting cash, goes only with a reset.`);
   const choice = (/** @type {Transfer} */ { id, amountCents, createdMillis, memo }) =>
     html`<li>
       <label><input type="radio" name="id" value=${id} required ?checked=${deposits.length === 1}><span><strong>${dollars(amountCents)}</strong> on ${moment(createdMillis)} ${memo}</span></label>

@@ -116,12 +116,15 @@ async function exportCsv(group) {
   }
 }
 
+/** The other panels are below a long table. @param {string} name @param {string} selector */
+const jump = (name, selector) => html`<button aria-label="Go to ${name}" @click=${() => document.querySelector(selector)?.scrollIntoView()}>${name} ↓</button>`;
+
 /** @param {ClassList} list @param {Student[]} students of the chosen group @param {string | null} group @param {string} fault */
 function studentsPanel(list, students, group, fault) {
   if (list.students.length === 0) return panel("class", "Class", html`<p class="empty">No students yet. Import a roster, or <a href="#users">create an invitation</a>.</p>`);
   const groups = groupsOf(list.students);
-  const [search, place] = [folded(shown.search.trim()), ORDERS[shown.order]];
-  const found = students.filter(({ name, user, number }) => search === "" || folded(`${name} ${user} ${number}`).includes(search));
+  const [words, place] = [folded(shown.search).split(/[\s,]+/u).filter(Boolean), ORDERS[shown.order]];
+  const found = students.filter(({ name, user, number }) => words.every((word) => folded(`${name} ${user} ${number}`).includes(word)));
   const rows = found.sort((one, other) => place(one) - place(other)).slice(0, shown.rows);
   return panel(
     "class",
@@ -131,7 +134,7 @@ function studentsPanel(list, students, group, fault) {
         ${summary(students, list, fault)}
         <p class="buttons">
           ${action("Download gradebook CSV", () => exportCsv(group), { kind: "main" })}
-          <button @click=${() => document.querySelector(".class + *")?.scrollIntoView()}>Go to actions</button>
+          ${jump("Import", ".class + *")} ${students.length > 0 ? [jump("Login cards", ".panel.cards"), jump("Actions", ".class-actions")] : ""}
         </p>
       </div>
       ${table(COLUMNS, rows, ({ user }) => user, (student) => row(student, list, groups), "No student matches.")}

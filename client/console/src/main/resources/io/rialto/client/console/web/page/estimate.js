@@ -98,7 +98,7 @@ function excess(ticket, total, power) {
   if (total === null || power?.limitedBy !== "position_limit") return "";
   const [reserve, room] = [reserveOf(ticket, total), BigInt(power.positionRoomCents ?? 0)];
   const margin = total > room ? "" : ` This order reserves ${dollars(reserve)}, in case the price rises.`;
-  return reserve > room ? roomText(power, ticket.symbol) + margin : "";
+  return reserve > room ? "This order is too large. " + roomText(power, ticket.symbol) + margin : "";
 }
 
 /**

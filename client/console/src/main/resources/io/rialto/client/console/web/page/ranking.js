@@ -15,6 +15,7 @@ import { SHOWN_MAX, finalClosing, showMore, shownRanking, standingIn, storedClos
 import { change, isAdministrator, say, state } from "./state.js";
 import { table } from "./table.js";
 import { priceWarnings } from "./warnings.js";
+import { withRealName } from "./students.js";
 
 /**
  * @typedef {import("./standings.js").RankedAccount} RankedAccount
@@ -85,7 +86,7 @@ const hasChange = (page) => Number(page.baselineClosingMillis) > 0;
 function row(account, page, hasDeposits) {
   const { rank, portfolio } = account;
   const { user, profitCents, grossDepositsCents, valueCents, netDepositsCents, priceTimeMillis } = portfolio;
-  const name = seesAllAccounts() ? html`<a href="#trade/${encodeURIComponent(user)}">${user}</a>` : user;
+  const name = seesAllAccounts() ? html`<a href="#trade/${encodeURIComponent(user)}">${withRealName(user)}</a>` : user;
   const isBehind = !page.closing && Number(priceTimeMillis) > 0 && Number(page.priceTimeMillis) - Number(priceTimeMillis) > BEHIND_MILLIS_MAX;
   return [
     html`<span class="rank ${page.closing ? `place-${rank}` : ""}">${rank === "0" ? "–" : rank}</span>`,

@@ -33,6 +33,18 @@ export const classList = () => polled("class", POLL_MILLIS, readClass, storedClo
 /** @param {Student} student */
 export const nameOf = ({ name, user }) => name || user;
 
+/** @type {WeakMap<ClassList, Map<string, string>>} */
+const names = new WeakMap();
+
+/** @param {string} user @returns {string} for an administrator with the real name, as "Ada Lovelace (nova544)" */
+export function withRealName(user) {
+  const list = hasClassList() ? classList().value : null;
+  if (list === null) return user;
+  if (!names.has(list)) names.set(list, new Map(list.students.map((student) => [student.user, student.name])));
+  const name = names.get(list)?.get(user);
+  return name ? `\u2068${name}\u2069 (${user})` : user;
+}
+
 /** @param {Student[]} students @returns {string[]} with "" if somebody has none */
 export const groupsOf = (students) => [...new Set(students.map(({ group }) => group))].sort(new Intl.Collator("en", { numeric: true }).compare);
 

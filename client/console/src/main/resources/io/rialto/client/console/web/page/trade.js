@@ -25,6 +25,7 @@ import { hasClassList } from "./students.js";
 import { ticket } from "./ticket.js";
 import { valueChart } from "./value-chart.js";
 import { watchlist } from "./watchlist.js";
+import { withRealName } from "./students.js";
 
 export function trade() {
   const { who } = state;
@@ -109,7 +110,7 @@ function summary() {
     ? `Start with a deposit of play money. Then ${state.ticket.symbol ? "fill in" : "choose a stock for"} your order.`
     : "You can trade once an administrator has funded your account.";
   return html`<section class="panel summary ${state.account === null ? "unfunded" : ""}" aria-label="Account">
-    <h2>${state.person}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
+    <h2>${withRealName(state.person)}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
     ${state.account === null && isContest() ? "" : totals()} ${mayDeposit() ? deposit() : ""}
     ${state.account === null && mayTrade() && !hasClosed() ? html`<p class="next">${advice}</p>` : ""}
   </section>`;
