@@ -86,6 +86,7 @@ class ConnectionCausesTest {
     formerHome = System.setProperty("rialto.home", folder.toString());
     permanent = PORTS.permanent(folder);
     Files.writeString(folder.resolve("password"), "a long enough password\n");
+    Files.writeString(folder.resolve("roster"), "Name\nAda Lovelace\n");
     Files.writeString(
         folder.resolve("workload"), "[1] ADD,alice,1.00\n".repeat(5_000) + "[2] DUMPLOG,log\n");
     try (InputStream in =

@@ -32,6 +32,8 @@ public record ClassList(List<Row> rows, RankingPage ranking) {
   private static final Set<String> NOT_FINAL = Set.of("NO_CLOSE", "NOT_FINAL_YET");
 
   /**
+   * A student with the account's result and activity.
+   *
    * @param ranked empty for a student who is disabled, left out or without an account
    * @param activity without {@code trades} if that count may be incomplete
    */

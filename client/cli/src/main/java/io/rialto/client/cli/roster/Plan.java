@@ -28,6 +28,8 @@ public record Plan(List<Step> steps, List<String> notes, long seed) {
   }
 
   /**
+   * What the import does with one row.
+   *
    * @param change the student after the import; without a user while undecided or skipped
    * @param remarks what changes, what to watch out for, or what is to be decided
    * @param candidates the traders whom the row may mean, if it needs or needed a decision

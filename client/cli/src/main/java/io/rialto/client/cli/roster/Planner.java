@@ -1,6 +1,5 @@
 package io.rialto.client.cli.roster;
 
-import io.rialto.client.cli.roster.Matches.Key;
 import io.rialto.client.cli.roster.Plan.Status;
 import io.rialto.client.cli.roster.Plan.Step;
 import io.rialto.client.cli.roster.Roster.Row;
@@ -31,7 +30,7 @@ public final class Planner {
   private final Choices choices;
   private final Matches matches;
   private final Logins logins;
-  private final Map<Key, Integer> occurrences = new HashMap<>();
+  private final Map<Matches.Key, Integer> occurrences = new HashMap<>();
   private final Set<String> chosen = new HashSet<>();
 
   private Planner(List<Row> rows, List<Student> users, Choices choices) {
@@ -41,11 +40,13 @@ public final class Planner {
     rows.forEach(row -> logins.reserve(row.login()));
     for (Student user : users) {
       logins.reserve(user.getUser());
-      occurrences.merge(Key.of(user), user.getImportedAs().getOccurrence(), Math::max);
+      occurrences.merge(Matches.Key.of(user), user.getImportedAs().getOccurrence(), Math::max);
     }
   }
 
   /**
+   * Gives each row its step.
+   *
    * @param users all of the cluster
    * @throws RosterException for a decision that cannot be followed
    */
@@ -181,7 +182,7 @@ public final class Planner {
   }
 
   private ImportedAs next(String name, String group) {
-    int occurrence = occurrences.merge(Key.of(name, group), 1, Integer::sum);
+    int occurrence = occurrences.merge(Matches.Key.of(name, group), 1, Integer::sum);
     return ImportedAs.newBuilder().setName(name).setGroup(group).setOccurrence(occurrence).build();
   }
 
@@ -199,7 +200,7 @@ public final class Planner {
             .setGroup(group.equals(before.getGroup()) ? stored.getGroup() : group)
             .build();
     ImportedAs after =
-        Key.of(user).equals(Key.of(name, group))
+        Matches.Key.of(user).equals(Matches.Key.of(name, group))
             ? before.toBuilder().setName(name).setGroup(group).build()
             : next(name, group);
     StudentChange.Builder change =

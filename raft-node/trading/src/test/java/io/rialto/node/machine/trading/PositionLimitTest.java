@@ -239,7 +239,7 @@ class PositionLimitTest {
       limit(fresh);
       boolean isByCash = round % 2 == 0;
       fresh.set(rules().setPositionLimitPercent(isByCash ? 200 : 20));
-      long cents = 2 + random.nextInt(round < 10 ? 20 : 100_00);
+      long cents = 2L + random.nextInt(round < 10 ? 20 : 100_00);
       fresh.quote("BRK.B", cents);
       fresh.limit("buy", 1 + random.nextInt(999), "BRK-B", 1);
       long price = type.equals("market") ? 0 : cents;
