@@ -126,9 +126,12 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
     }
     Optional<JsonText> text = JsonText.of(body, "\n", mayRefuse);
     if (text.isPresent()) {
-      before.run();
-      putHead(response);
-      text.get().send(response, callback);
+      Runnable head =
+          () -> {
+            before.run();
+            putHead(response);
+          };
+      text.get().send(head, response, callback);
     }
     return text.isPresent();
   }

@@ -74,9 +74,23 @@ public final class JsonText {
     chunks.add(ByteBuffer.wrap(chunk));
   }
 
-  /** Ends the response. */
-  void send(Response response, Callback callback) {
-    Callback releasing = Callback.from(lease::close, callback);
+  /**
+   * Ends the response. Its bytes stop counting also if that throws, as Jetty does for a response
+   * that has ended already.
+   *
+   * @param head sets the status and the headers
+   */
+  void send(Runnable head, Response response, Callback callback) {
+    try {
+      head.run();
+      write(response, Callback.from(lease::close, callback));
+    } catch (RuntimeException failure) {
+      lease.close();
+      throw failure;
+    }
+  }
+
+  private void write(Response response, Callback releasing) {
     if (chunks.size() == 1) {
       response.write(true, chunks.get(0), releasing);
     } else {

@@ -154,8 +154,12 @@ public final class PageCalls {
   }
 
   private void write(Answer answer, Response response, Callback callback) {
-    JsonText text =
-        JsonText.of(answer.body(), "", answer.isRead()).orElseThrow(ReplyMemory::refusal);
+    JsonText.of(answer.body(), "", answer.isRead())
+        .orElseThrow(ReplyMemory::refusal)
+        .send(() -> putHead(answer, response), response, callback);
+  }
+
+  private void putHead(Answer answer, Response response) {
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, JSON_TYPE)
@@ -163,7 +167,6 @@ public final class PageCalls {
     if (answer.token() != null) {
       cookie.put(response, answer.token(), answer.tokenSeconds());
     }
-    text.send(response, callback);
   }
 
   /** Ends the response with the status of a failure; returns true. */
