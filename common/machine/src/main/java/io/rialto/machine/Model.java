@@ -9,6 +9,11 @@ import java.util.random.RandomGenerator;
  * compares every reply and every query's answer with the model's; of rejections, only that they are
  * ones, and the reason if the model gives one.
  *
+ * <p>A run makes two instances. The <em>oracle</em> is the checker's: it executes commands and
+ * queries, and sees no reply of the cluster. The <em>generator</em> makes the workload: it executes
+ * nothing, and is asked for requests and shown their replies. Keep no state in static fields, which
+ * the two would share. If the generator throws, the run ends without a verdict.
+ *
  * <p>One thread at a time. Named in its jar's {@code META-INF/services}.
  */
 public interface Model {
@@ -32,9 +37,40 @@ public interface Model {
   /** As {@link ServiceV2#resumed}. */
   default void resumed(long timeMillis, long sinceMillis) {}
 
-  /** One that a user might send. The model that is asked has executed nothing. */
+  /** One that a user might send. Asked of the generator, which has executed nothing. */
   Message nextCommand(RandomGenerator random);
 
   /** The same for queries. */
   Message nextQuery(RandomGenerator random);
+
+  /**
+   * Shows the generator a command or query that succeeded, so that later requests can use a
+   * revision, token or id that the cluster gave out.
+   *
+   * <p>Replies come in the order of their arrival, which is not that of the log. Some never come,
+   * and a query's may be stale. What the generator remembers is therefore a good guess, and a wrong
+   * one only makes a request that is rejected.
+   *
+   * @param request as {@link #nextCommand} or {@link #nextQuery} returned it
+   * @param reply of the generated class that the method returns
+   */
+  default void observeReply(Message request, Message reply) {}
+
+  /**
+   * The same for a request that a rule has rejected, so that the generator can forget what is gone.
+   *
+   * @param reason as {@link Rejection#reason}
+   */
+  default void observeRejection(Message request, String reason) {}
+
+  /**
+   * For how long a query that {@link #nextQuery} has just returned may wait for a change (see
+   * {@link ServiceV2#awaits}). The run fails if the query has its final answer when this time is
+   * over, although no row under its prefixes has changed: that is a missed wake-up.
+   *
+   * @return milliseconds; 0 or less for no wait, and more than 3,000 counts as 3,000
+   */
+  default long nextWaitMillis(Message query, RandomGenerator random) {
+    return 0;
+  }
 }
