@@ -2,7 +2,9 @@ package io.rialto.admin.cluster.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.MajorityLoss;
 import io.rialto.admin.cluster.MemberChanges;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,8 +74,14 @@ final class ClusterAddVerb implements Callable<Integer> {
     if (byHand.isMeant()) {
       return byHand.members(error).add(Optional.ofNullable(node), address, isReadReplica);
     }
-    MemberChanges members = new MemberChanges(choice.openRunning(error));
+    ProcessCluster cluster = choice.openRunning(error);
+    MemberChanges members = new MemberChanges(cluster);
     String id = node == null ? members.nextId() : node;
-    return isReadReplica ? members.addReadReplica(id, address) : members.add(id, address);
+    if (isReadReplica) {
+      return members.addReadReplica(id, address);
+    }
+    String added = members.add(id, address);
+    MajorityLoss.ofSize(cluster.nodes().size()).ifPresent(line -> ClusterChoice.say(error, line));
+    return added;
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.MajorityLoss;
 import io.rialto.admin.cluster.MemberChanges;
 import io.rialto.admin.cluster.NodeChoice;
 import io.rialto.admin.cluster.NodeOrders;
@@ -76,7 +77,11 @@ final class ClusterRemoveVerb implements Callable<Integer> {
     ProcessCluster cluster = choice.openRunning(error);
     String id = NodeChoice.resolve(node, cluster);
     MemberVerb.requireNode(cluster, id);
+    boolean wasVoter = cluster.nodes().contains(id);
     new MemberChanges(cluster).remove(id, isForced);
+    if (wasVoter) {
+      MajorityLoss.ofSize(cluster.nodes().size()).ifPresent(line -> ClusterChoice.say(error, line));
+    }
     return id;
   }
 }

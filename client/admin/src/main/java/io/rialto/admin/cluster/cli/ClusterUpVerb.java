@@ -9,6 +9,7 @@ import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.FullDisk;
 import io.rialto.admin.cluster.HealthPorts;
+import io.rialto.admin.cluster.MajorityLoss;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.admin.cluster.Relocation;
@@ -219,6 +220,7 @@ final class ClusterUpVerb implements Callable<Integer> {
                 .or(() -> Optional.of(password(cluster)).filter(Files::exists));
         new StartSummary(spec.commandLine(), json, symbols, console, contest)
             .print(cluster, password);
+        MajorityLoss.ofSize(cluster.nodes().size()).ifPresent(progress);
         if (directory == null && data == null) {
           ContestChoice.nameStopped(progress);
         }

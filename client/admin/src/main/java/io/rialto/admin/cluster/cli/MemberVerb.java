@@ -65,7 +65,9 @@ abstract class MemberVerb implements Callable<Integer> {
     if (loss.isEmpty()) {
       return;
     }
-    if (harm() == Harm.WANTED || !Terminal.isConversation()) {
+    // Where every voter is needed, waiting for another moment would not help.
+    boolean isUnavoidable = MajorityLoss.needsAll(cluster.nodes().size());
+    if (harm() == Harm.WANTED || isUnavoidable || !Terminal.isConversation()) {
       ClusterChoice.say(error, loss.get());
     } else if (!Terminal.agrees(loss.get() + ". Go on?", error, System.in)) {
       throw new ClusterException("nothing was done to " + id);
