@@ -26,7 +26,7 @@ public record Claim(boolean holds, String claim, String detail) {
           Map.entry("enough was asked of it", "the run had enough operations"),
           Map.entry("enough was broken", "the run had enough faults"),
           Map.entry("in enough ways", "the run had enough kinds of faults"),
-          Map.entry("leaders lost their place", "the run had enough leader changes"));
+          Map.entry("leaders lost their place", "the run had enough elections"));
 
   /**
    * Holds if nothing of these kinds was found.

@@ -1,6 +1,8 @@
 package io.rialto.chaos.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** When commands were answered, over a whole run. */
 public final class AnswerTimes {
@@ -30,5 +32,26 @@ public final class AnswerTimes {
       longest = Math.max(longest, sorted[i] - sorted[i - 1]);
     }
     return longest / 1_000_000;
+  }
+
+  /** A time without an answer. */
+  public record Gap(long fromNanos, long toNanos) {}
+
+  /**
+   * The gaps of some length or more in a run, also one that lasts to its end. The wait for the
+   * first answer is the clients' start, and counts only if no answer came at all.
+   */
+  public List<Gap> gaps(long millisMin, long startNanos, long endNanos) {
+    List<Gap> gaps = new ArrayList<>();
+    int count = (int) Arrays.stream(sorted).filter(nanos -> nanos < endNanos).count();
+    long from = count == 0 ? startNanos : sorted[0];
+    for (int i = 0; i <= count; i++) {
+      long to = i < count ? sorted[i] : endNanos;
+      if (to - from >= millisMin * 1_000_000) {
+        gaps.add(new Gap(from, to));
+      }
+      from = to;
+    }
+    return gaps;
   }
 }

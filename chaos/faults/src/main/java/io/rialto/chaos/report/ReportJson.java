@@ -34,6 +34,7 @@ public final class ReportJson {
     json.put("reads", totals.reads());
     json.put("clientsLost", totals.clientsLost());
     json.put("leaderChanges", totals.leaderChanges());
+    json.put("elections", report.elections());
     json.put("faults", report.faults().size());
     json.set("faultsByKind", JSON.valueToTree(faultsByKind(report)));
     json.put("lost", totals.lost());
@@ -42,6 +43,8 @@ public final class ReportJson {
     json.put("unavailableP50Millis", outages.p50Millis());
     json.put("unavailableP99Millis", outages.p99Millis());
     json.put("unavailableMaxMillis", outages.maxMillis());
+    json.put("noQuorumMillis", report.availability().noQuorumMillis());
+    json.put("suspiciousOutages", report.availability().suspiciousOutages());
     json.put("elapsedMillis", report.elapsedMillis());
     json.put("report", page.toString());
     return json;
@@ -61,6 +64,10 @@ public final class ReportJson {
     json.set("faultsDone", JSON.valueToTree(report.faults()));
     json.set("intervals", JSON.valueToTree(report.intervals()));
     json.set("reigns", JSON.valueToTree(report.leaderTerms()));
+    json.set("lanes", JSON.valueToTree(report.availability().lanes()));
+    json.set("memberships", JSON.valueToTree(report.availability().memberships()));
+    json.set("quorumLosses", JSON.valueToTree(report.availability().quorumLosses()));
+    json.set("longOutages", JSON.valueToTree(report.availability().longOutages()));
     json.set("outagesMillis", JSON.valueToTree(report.outages().sorted()));
     json.set("lacking", JSON.valueToTree(report.lacking()));
     return json;

@@ -23,6 +23,7 @@ public record RunReport(
     List<Break> faults,
     List<Interval> intervals,
     List<LeaderTerm> leaderTerms,
+    Availability availability,
     Map<String, String> lacking) {
 
   /**
@@ -57,6 +58,7 @@ public record RunReport(
    * @param resolved how many of these were settled
    * @param reads of all three kinds
    * @param clientsLost clients that died, as a rule with commands in flight
+   * @param leaderChanges how often another node took over; a leader's re-election is no change
    * @param lost acknowledged operations that are missing
    * @param duplicated operations that were applied more than once
    * @param violations also those that are not put into words
@@ -132,6 +134,11 @@ public record RunReport(
   /** For each fault how long nobody was answered around it. */
   public Outages outages() {
     return Outages.of(faults.stream().map(Break::unavailableMillis).toList());
+  }
+
+  /** How many elections were seen to be won, also by the node that led before. */
+  public int elections() {
+    return Math.max(0, leaderTerms.size() - 1);
   }
 
   /** How many different kinds of faults there were. */

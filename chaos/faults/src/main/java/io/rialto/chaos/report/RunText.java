@@ -32,6 +32,7 @@ public final class RunText {
   public String text(RunReport report, Path page) {
     StringBuilder text = new StringBuilder(System.lineSeparator());
     text.append(faults(report)).append(System.lineSeparator());
+    text.append(LongOutageList.text(report.availability())).append(System.lineSeparator());
     report
         .claims()
         .forEach(

@@ -4,6 +4,11 @@ import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.fault.Fault;
 import io.rialto.chaos.history.AnswerTimes;
+import io.rialto.chaos.report.Availability;
+import io.rialto.chaos.report.Availability.Lane;
+import io.rialto.chaos.report.Availability.LongOutage;
+import io.rialto.chaos.report.Availability.Membership;
+import io.rialto.chaos.report.Availability.QuorumLoss;
 import io.rialto.chaos.report.RunReport;
 import io.rialto.chaos.report.RunReport.Break;
 import io.rialto.chaos.report.RunReport.Settings;
@@ -60,7 +65,7 @@ final class Conclusion {
             kindsOffered,
             checked.operations(),
             figures.runFaults(),
-            figures.leaderTerms().changes()));
+            figures.leaderTerms().elections()));
     List<Violation> violations = new ArrayList<>(problems);
     violations.addAll(checked.violations());
     return new RunReport(
@@ -73,6 +78,7 @@ final class Conclusion {
         breaks(),
         figures.recorder().intervals(figures.stopNanos()),
         figures.leaderTerms().all(),
+        availability(),
         lacking);
   }
 
@@ -165,6 +171,34 @@ final class Conclusion {
               answers.longestGapMillis(runFault.fromNanos(), runFault.healedNanos())));
     }
     return breaks;
+  }
+
+  private Availability availability() {
+    long end = millis(figures.stopNanos());
+    List<Lane> lanes = figures.nodeStates().lanes(end);
+    List<Membership> memberships = figures.nodeStates().memberships();
+    List<Strike> strikes = figures.runFaults().stream().map(this::strike).toList();
+    List<QuorumLoss> losses = QuorumLosses.of(lanes, memberships, strikes, end);
+    OutageCauses causes = new OutageCauses(lanes, losses, strikes);
+    List<LongOutage> outages =
+        figures
+            .recorder()
+            .answerTimes()
+            .gaps(Availability.LONG_OUTAGE_MILLIS, figures.startNanos(), figures.stopNanos())
+            .stream()
+            .map(gap -> causes.explain(millis(gap.fromNanos()), millis(gap.toNanos())))
+            .toList();
+    return new Availability(lanes, memberships, losses, outages);
+  }
+
+  private Strike strike(RunFault runFault) {
+    return new Strike(
+        runFault.fault().kind(),
+        runFault.fault().members(),
+        millis(runFault.fromNanos()),
+        millis(runFault.injectedNanos()),
+        millis(runFault.healingNanos()),
+        millis(runFault.healedNanos()));
   }
 
   private long millis(long nanos) {

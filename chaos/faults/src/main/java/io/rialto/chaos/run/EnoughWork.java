@@ -10,7 +10,7 @@ import java.util.Set;
 /** Whether a run did enough to say anything: one that hardly did anything proves nothing. */
 final class EnoughWork {
 
-  /** After these somebody else leads, where they hit the leader. */
+  /** These cause an election where they hit the leader, which the same node may win. */
   private static final Set<FaultKind> DETHRONING =
       Set.of(
           FaultKind.KILL,
@@ -28,11 +28,11 @@ final class EnoughWork {
    * @param kindsOffered how many kinds the scenario has here
    */
   static List<Claim> claims(
-      Quota quota, int kindsOffered, long operations, List<RunFault> runFaults, int leaderChanges) {
+      Quota quota, int kindsOffered, long operations, List<RunFault> runFaults, int elections) {
     long kinds = runFaults.stream().map(runFault -> runFault.fault().kind()).distinct().count();
     long kindsMin = Math.min(kindsOffered, quota.kinds());
     long dethroning = runFaults.stream().filter(EnoughWork::dethrones).count();
-    int changesMin = dethroning > 0 ? 1 : 0;
+    int electionsMin = dethroning > 0 ? 1 : 0;
     return List.of(
         enough("enough was asked of it", operations, quota.operations(), "operations"),
         enough(
@@ -43,9 +43,9 @@ final class EnoughWork {
         enough("in enough ways", kinds, kindsMin, kinds == 1 ? "kind of fault" : "kinds of faults"),
         enough(
             "leaders lost their place",
-            leaderChanges,
-            changesMin,
-            leaderChanges == 1 ? "change of leader" : "changes of leader"));
+            elections,
+            electionsMin,
+            elections == 1 ? "election" : "elections"));
   }
 
   private static boolean dethrones(RunFault runFault) {

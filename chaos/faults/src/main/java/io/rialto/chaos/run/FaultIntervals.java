@@ -84,6 +84,7 @@ final class FaultIntervals implements AutoCloseable {
         problems.add("not-as-meant", fault.sentence() + ": " + cannot.getMessage());
       }
     } finally {
+      runFaults.healing(runFault);
       runFaults.ended(runFault, injected, heal(fault, failure));
     }
   }

@@ -25,12 +25,17 @@ final class LeaderTerms {
       leaderTerms.set(
           leaderTerms.size() - 1, new LeaderTerm(node, term, last.fromMillis(), atMillis));
     } else if (term > last.term()) {
-      changes++;
+      changes += node.equals(last.node()) ? 0 : 1;
       leaderTerms.add(new LeaderTerm(node, term, atMillis, atMillis));
     }
   }
 
-  /** How often another term's leader was seen than before. */
+  /** How often a leader of a later term was seen, also if it was the same node. */
+  synchronized int elections() {
+    return Math.max(0, leaderTerms.size() - 1);
+  }
+
+  /** How often another node took over. */
   synchronized int changes() {
     return changes;
   }

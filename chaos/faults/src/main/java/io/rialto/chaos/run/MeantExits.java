@@ -26,6 +26,11 @@ final class MeantExits {
     return of(kind).contains(exitCode);
   }
 
+  /** Whether the fault may end a process at all. */
+  static boolean hasAny(FaultKind kind) {
+    return !of(kind).isEmpty();
+  }
+
   private static Set<Integer> of(FaultKind kind) {
     return switch (kind) {
       case KILL, KILL_ALL, PROXY_KILLED, SOURCE_DEAD, TORN_LOG -> Set.of(SIGKILL);

@@ -9,6 +9,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,16 +19,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Looks at every node all the time: who leads, who ends, and with which exit code. One that stands
+ * Looks at every node all the time: its role, who ends, and with which exit code. One that stands
  * still holds up nobody else's answer.
  */
 final class NodeWatch implements AutoCloseable {
+
+  /** A node has this file for as long as it has a vote floor. */
+  private static final String VOTE_FLOOR = "LOG_INCOMPLETE";
 
   private final Cluster cluster;
   private final HistoryWriter history;
   private final RunFaults runFaults;
   private final Problems problems;
   private final LeaderTerms leaderTerms;
+  private final NodeStates nodeStates;
   private final Consumer<String> progress;
   private final long startNanos;
   private final RialtoClient client;
@@ -42,6 +47,7 @@ final class NodeWatch implements AutoCloseable {
       RunFaults runFaults,
       Problems problems,
       LeaderTerms leaderTerms,
+      NodeStates nodeStates,
       Consumer<String> progress,
       long startNanos) {
     this.cluster = cluster;
@@ -49,6 +55,7 @@ final class NodeWatch implements AutoCloseable {
     this.runFaults = runFaults;
     this.problems = problems;
     this.leaderTerms = leaderTerms;
+    this.nodeStates = nodeStates;
     this.progress = progress;
     this.startNanos = startNanos;
     this.client = RialtoClient.connect(cluster.file().clientOptions());
@@ -70,6 +77,7 @@ final class NodeWatch implements AutoCloseable {
   }
 
   private void lookAtAll() {
+    nodeStates.listed(cluster.allNodes(), cluster.nodes(), millis());
     for (String member : cluster.members()) {
       lookForEnd(member);
     }
@@ -81,12 +89,17 @@ final class NodeWatch implements AutoCloseable {
   private void lookForEnd(String member) {
     boolean running = cluster.isRunning(member);
     boolean before = Boolean.TRUE.equals(wasRunning.put(member, running));
+    if (running) {
+      // Only one that owes an answer can be paused, and asking may cost a call to Docker.
+      nodeStates.running(member, asked.contains(member) && isPaused(member), millis());
+    }
     if (!before || running) {
       return;
     }
     try {
       int exitCode = cluster.exitCode(member).orElse(-1);
       boolean wanted = runFaults.explain(member, exitCode);
+      nodeStates.ended(member, wanted, millis());
       history.write(new HistoryRecord.MemberExited(history.nanos(), member, exitCode, wanted));
       if (!wanted) {
         String text = member + " ended with exit code " + exitCode + ", which no fault explains";
@@ -95,7 +108,17 @@ final class NodeWatch implements AutoCloseable {
             "unexplained-exit", text + "; its log ends with:" + LogTail.of(cluster.log(member)));
       }
     } catch (ClusterException unseen) {
+      nodeStates.ended(member, false, millis());
       problems.add("unexplained-exit", member + " ended: " + unseen.getMessage());
+    }
+  }
+
+  private boolean isPaused(String node) {
+    try {
+      return cluster.isPaused(node);
+    } catch (ClusterException unseen) {
+      // Its lane then says that it does not answer, which is all that is known.
+      return false;
     }
   }
 
@@ -115,10 +138,21 @@ final class NodeWatch implements AutoCloseable {
 
   private void answered(String node, NodeStatus status) {
     history.write(new HistoryRecord.NodeSeen(history.nanos(), node, status, 0, false));
+    nodeStates.answered(node, status, hasVoteFloor(node, status), millis());
     if (status.getRole() == Role.LEADER && status.getReady()) {
-      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-      leaderTerms.seen(node, status.getTerm(), millis);
+      leaderTerms.seen(node, status.getTerm(), millis());
     }
+  }
+
+  /** The status alone does not tell a floor from an entry that is not yet fsynced. */
+  private boolean hasVoteFloor(String node, NodeStatus status) {
+    return !status.getReady()
+        && !status.getLogTail().getComplete()
+        && Files.exists(cluster.dataDirectory(node).resolve(VOTE_FLOOR));
+  }
+
+  private long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
   /** A look that is under way is let end: an engine that is asked would take a halt for a fault. */

@@ -135,12 +135,20 @@ final class RecordedLife {
     long start = System.nanoTime();
     LoadRecorder recorder = new LoadRecorder(start, plan.seconds());
     RunFaults runFaults = new RunFaults(history);
+    NodeStates nodeStates = new NodeStates();
     screen.starts(plan.scenario().title(), plan.seconds());
     ScheduledExecutorService showing =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "chaos-screen"));
     try (NodeWatch watch =
             new NodeWatch(
-                cluster, history, runFaults, problems, leaderTerms, screen::event, start);
+                cluster,
+                history,
+                runFaults,
+                problems,
+                leaderTerms,
+                nodeStates,
+                screen::event,
+                start);
         Workload workload =
             new Workload(
                 LogInFile.options(cluster.file()),
@@ -175,7 +183,8 @@ final class RecordedLife {
           workload.clientsLost(),
           recorder,
           runFaults.all(),
-          leaderTerms);
+          leaderTerms,
+          nodeStates);
     } finally {
       showing.shutdownNow();
     }
@@ -216,7 +225,7 @@ final class RecordedLife {
                 // The checker counts no answer that had to be resolved.
                 recorder.answers() - recorder.counts().resolved(),
                 runFaults.all(),
-                leaderTerms.changes())
+                leaderTerms.elections())
             .stream()
             .allMatch(Claim::holds);
   }

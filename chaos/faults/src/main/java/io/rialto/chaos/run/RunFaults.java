@@ -22,14 +22,15 @@ final class RunFaults {
 
   /** From now on the fault may show, although it is not yet done to the end. */
   synchronized RunFault begin(Fault fault) {
-    RunFault runFault = new RunFault(history.nextFault(), fault, System.nanoTime(), 0, 0);
+    RunFault runFault = new RunFault(history.nextFault(), fault, System.nanoTime(), 0, 0, 0, 0);
     runFaults.put(runFault.id(), runFault);
     lately++;
     return runFault;
   }
 
   /** It is known whom it struck. */
-  void struck(RunFault runFault) {
+  synchronized void struck(RunFault runFault) {
+    runFaults.computeIfPresent(runFault.id(), (id, known) -> known.injected(System.nanoTime()));
     Fault fault = runFault.fault();
     history.write(
         new HistoryRecord.FaultBegan(
@@ -41,6 +42,11 @@ final class RunFaults {
             fault.sentence()));
   }
 
+  /** From now on the fault may be gone, although the nodes have not yet recovered. */
+  synchronized void healing(RunFault runFault) {
+    runFaults.computeIfPresent(runFault.id(), (id, known) -> known.healing(System.nanoTime()));
+  }
+
   /**
    * It is mended; one that was not injected is forgotten.
    *
@@ -48,7 +54,7 @@ final class RunFaults {
    */
   synchronized void ended(RunFault runFault, boolean injected, String failure) {
     if (injected) {
-      runFaults.put(runFault.id(), runFault.healed(System.nanoTime()));
+      runFaults.computeIfPresent(runFault.id(), (id, known) -> known.healed(System.nanoTime()));
     } else {
       runFaults.remove(runFault.id());
     }

@@ -17,4 +17,5 @@ record RunFigures(
     int clientsLost,
     LoadRecorder recorder,
     List<RunFault> runFaults,
-    LeaderTerms leaderTerms) {}
+    LeaderTerms leaderTerms,
+    NodeStates nodeStates) {}

@@ -2,6 +2,12 @@ package io.rialto.chaos.report;
 
 import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.check.Judgement;
+import io.rialto.chaos.report.Availability.Lane;
+import io.rialto.chaos.report.Availability.LongOutage;
+import io.rialto.chaos.report.Availability.Membership;
+import io.rialto.chaos.report.Availability.QuorumLoss;
+import io.rialto.chaos.report.Availability.Span;
+import io.rialto.chaos.report.Availability.State;
 import io.rialto.chaos.report.RunReport.Break;
 import io.rialto.chaos.report.RunReport.Interval;
 import io.rialto.chaos.report.RunReport.LeaderTerm;
@@ -50,6 +56,7 @@ final class Reports {
         List.of(),
         List.of(),
         List.of(),
+        new Availability(List.of(), List.of(), List.of(), List.of()),
         Map.of());
   }
 
@@ -92,7 +99,30 @@ final class Reports {
             new LeaderTerm("n2", 1, 0, 12_000),
             new LeaderTerm("n1", 2, 13_400, 90_000),
             new LeaderTerm("n3", 3, 92_100, 120_000)),
+        availability(),
         Map.of("power-cut", "needs root: run as root, or in a container that may mount"));
+  }
+
+  private static Availability availability() {
+    return new Availability(
+        List.of(
+            new Lane(
+                "n1",
+                List.of(
+                    new Span(State.FOLLOWER, 1, 0, 13_400),
+                    new Span(State.LEADER, 2, 13_400, 90_000),
+                    new Span(State.UNKNOWN, 0, 90_000, 120_000))),
+            new Lane(
+                "n2",
+                List.of(
+                    new Span(State.LEADER, 1, 0, 12_000),
+                    new Span(State.DOWN, 0, 12_000, 20_000),
+                    new Span(State.VOTE_FLOOR, 2, 20_000, 120_000)))),
+        List.of(new Membership(0, List.of("n1", "n2", "n3"))),
+        List.of(new QuorumLoss(90_000, 91_500, List.of("n1 leader-alone", "n2 kill"))),
+        List.of(
+            new LongOutage(40_000, 43_000, false, 3_000, "no fault was active"),
+            new LongOutage(90_000, 92_100, true, 0, "no quorum for 1.5 s")));
   }
 
   private static Break kill(long from, long healed, long unavailable) {

@@ -43,7 +43,7 @@ class EnoughWorkTest {
             "the run had enough operations",
             "the run had enough faults",
             "the run had enough kinds of faults",
-            "the run had enough leader changes");
+            "the run had enough elections");
   }
 
   private static List<String> failing(long operations, List<RunFault> runFaults, int changes) {

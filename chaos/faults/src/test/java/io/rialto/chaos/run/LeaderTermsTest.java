@@ -19,13 +19,14 @@ class LeaderTermsTest {
   }
 
   @Test
-  void anotherTermCountsAlsoIfTheSameNodeLeads() {
+  void aLeaderThatSucceedsItselfWinsAnElectionButIsNoChange() {
     leaderTerms.seen("n1", 1, 100);
     leaderTerms.seen("n2", 2, 500);
     leaderTerms.seen("n2", 4, 700);
 
     assertThat(leaderTerms.all()).map(LeaderTerm::term).containsExactly(1L, 2L, 4L);
-    assertThat(leaderTerms.changes()).isEqualTo(2);
+    assertThat(leaderTerms.changes()).as("n2 succeeding n2 is no change").isEqualTo(1);
+    assertThat(leaderTerms.elections()).isEqualTo(2);
     assertThat(leaderTerms.latest()).map(LeaderTerm::node).contains("n2");
   }
 

@@ -83,6 +83,7 @@ class NodeWatchTest {
         new RunFaults(history),
         problems,
         new LeaderTerms(),
+        new NodeStates(),
         line -> {},
         System.nanoTime());
   }
@@ -98,8 +99,9 @@ class NodeWatchTest {
             (cluster, method, arguments) ->
                 switch (method.getName()) {
                   case "file" -> file;
-                  case "members" -> List.of(node.id());
+                  case "members", "nodes", "allNodes" -> List.of(node.id());
                   case "isRunning" -> isRunning.call();
+                  case "isPaused" -> false;
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }
