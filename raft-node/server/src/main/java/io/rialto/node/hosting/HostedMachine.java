@@ -38,6 +38,22 @@ public interface HostedMachine extends Blueprint {
     return false;
   }
 
+  /** How many rules have returned in entries. It grows during a slow entry, and not in a hang. */
+  default long rulesCompleted() {
+    return 0;
+  }
+
+  /**
+   * The listener is told several times a second while that number grows. It runs on the apply
+   * thread, in the middle of an entry, and must neither block nor throw.
+   */
+  default void onRuleProgress(Runnable listener) {}
+
+  /** Those of an entry that has just been applied here; none once the next one has begun. */
+  default RuleTimes ruleTimes(long logIndex) {
+    return RuleTimes.NONE;
+  }
+
   /**
    * Why its code cannot be put in force on rows of that version and storage format; empty if it
    * can.

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * from one of them. One thread.
  */
 public final class History {
-  /** An entry that is replayed offline counts as hanging after so long. */
+  /** A replay hangs once it has completed neither an entry nor a rule for so long. */
   private static final int OFFLINE_ENTRY_MILLIS_MAX = 30_000;
 
   /** For the rules of state machines. */
@@ -295,7 +295,7 @@ public final class History {
                 });
             return null;
           },
-          progress::get);
+          () -> progress.get() + machine.rulesCompleted());
       mayClose = false;
       return replay;
     } catch (InvalidProtocolBufferException noEntry) {

@@ -226,6 +226,9 @@ public final class Limits {
   /** Open orders that an entry's commands and quotes may have to end first; about 1.5 KB each. */
   public static final int ENTRY_ORDERS_DUE_MAX = 16_384;
 
+  /** What the rules of an entry's custom commands should take, by the leader's measurements. */
+  public static final int ENTRY_RULE_MILLIS = 100;
+
   /** Custom commands of one type that an entry takes after a pause, if they are cheap enough. */
   public static final int CUSTOM_WINDOW_MIN = 16;
 
@@ -275,6 +278,9 @@ public final class Limits {
   /** A follower may be so many operations behind and costs nothing. */
   public static final long PACE_FREE_OPERATIONS = 8_192;
 
+  /** Custom rules that take the leader so long count as that many operations. */
+  public static final long PACE_FREE_RULE_MILLIS = 1_000;
+
   /** From so many on the leader waits as long as it ever does. */
   public static final long PACE_FULL_OPERATIONS = 65_536;
 
@@ -309,8 +315,8 @@ public final class Limits {
   public static final long LEADER_LOSS_MILLIS_MAX = 1_000;
 
   /**
-   * Who applies nothing for so long is not ready; a leader that has committed entries to apply
-   * gives leadership up.
+   * Who completes neither an entry nor a custom rule for so long is not ready; a leader that has
+   * entries to apply gives leadership up.
    */
   public static final long APPLIED_MILLIS_MAX = 5_000;
 

@@ -7,6 +7,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.machine.plugin.RuleGuard;
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
@@ -123,6 +124,21 @@ public final class Plugged implements HostedMachine {
   @Override
   public boolean blocksTheLog() {
     return watch.blocksTheLog();
+  }
+
+  @Override
+  public long rulesCompleted() {
+    return watch.progress().count();
+  }
+
+  @Override
+  public void onRuleProgress(Runnable listener) {
+    watch.progress().listen(listener);
+  }
+
+  @Override
+  public RuleTimes ruleTimes(long logIndex) {
+    return watch.progress().timesOf(logIndex);
   }
 
   @Override

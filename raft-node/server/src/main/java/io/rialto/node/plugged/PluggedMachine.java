@@ -165,7 +165,7 @@ final class PluggedMachine implements Machine {
     if (isBounded) {
       rows.limitChanges();
     }
-    Answer answer = decide(command, caller);
+    Answer answer = decide(command, caller, place);
     List<Rows.Row> changed = rows.take();
     if (!answer.isRejected() && !room.fits(changed)) {
       answer = ServiceCallGuard.rejected(RuleGuard.entryFull(rules.service()));
@@ -192,7 +192,7 @@ final class PluggedMachine implements Machine {
    * A command that a configured jar cannot read halts the node: the leader's could. One that the
    * stored jar cannot read was accepted before that jar came, and all nodes reject it.
    */
-  private Answer decide(PluggedCommand command, String caller) {
+  private Answer decide(PluggedCommand command, String caller, int place) {
     MachineCall call = command.call();
     if (!caller.isEmpty() && !caller.equals(command.user())) {
       return Answer.rejected(
@@ -218,6 +218,7 @@ final class PluggedMachine implements Machine {
             step.moment().logTimeMillis(), command.user(), caller.isEmpty(), step.version());
     return watch.inEntry(
         step.moment().index(),
+        place,
         method.name(),
         () ->
             ServiceCallGuard.of(

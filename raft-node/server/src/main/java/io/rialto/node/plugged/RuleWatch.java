@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which thread is in which rule of a custom state machine, and names those that hang. It
- * stops none: a time limit would make a command's result depend on the node's speed. Thread-safe.
+ * Knows which thread is in which rule of a custom state machine, times the rules, and names those
+ * that hang. It stops none: a time limit would make a command's result depend on the node's speed.
+ * Thread-safe.
  */
 public final class RuleWatch {
   private static final Logger LOG = LoggerFactory.getLogger(RuleWatch.class);
@@ -23,24 +24,43 @@ public final class RuleWatch {
 
   private final LongSupplier nanos;
   private final Map<Thread, Call> running = new ConcurrentHashMap<>();
+  private final RuleProgress progress;
 
   public RuleWatch(LongSupplier nanos) {
     this.nanos = nanos;
+    progress = new RuleProgress(nanos.getAsLong());
   }
 
-  /** Runs a rule that is part of applying an entry. */
+  RuleProgress progress() {
+    return progress;
+  }
+
+  /** Runs a rule that is part of applying an entry, and that no command has asked for. */
   <T> T inEntry(long logIndex, String rule, Supplier<T> work) {
+    return inEntry(logIndex, RuleProgress.CALLBACK, rule, work);
+  }
+
+  /** Runs the rule of the command at this place of an entry, counted from 1. */
+  <T> T inEntry(long logIndex, int place, String rule, Supplier<T> work) {
+    long startNanos = nanos.getAsLong();
+    T result = watched(logIndex, rule, startNanos, work);
+    long endNanos = nanos.getAsLong();
+    progress.returned(logIndex, place, endNanos - startNanos, endNanos);
+    return result;
+  }
+
+  <T> T inQuery(String rule, Supplier<T> work) {
+    return watched(QUERY, rule, nanos.getAsLong(), work);
+  }
+
+  private <T> T watched(long logIndex, String rule, long startNanos, Supplier<T> work) {
     Thread thread = Thread.currentThread();
-    running.put(thread, new Call(thread, logIndex, rule, nanos.getAsLong()));
+    running.put(thread, new Call(thread, logIndex, rule, startNanos));
     try {
       return work.get();
     } finally {
       running.remove(thread);
     }
-  }
-
-  <T> T inQuery(String rule, Supplier<T> work) {
-    return inEntry(QUERY, rule, work);
   }
 
   /** Each rule that hangs, with its stack trace. The first look that finds one also logs it. */

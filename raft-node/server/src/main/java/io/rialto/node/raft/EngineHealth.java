@@ -14,7 +14,7 @@ import org.apache.ratis.util.LifeCycle;
  * <p>A follower's own commit index says nothing about how far behind it is, and a leader that is
  * cut off takes itself for one for a while. But a leader's log moves at least once a second, and so
  * does a follower that keeps up: who applies nothing for a few seconds is not ready, whatever the
- * reason.
+ * reason. Each rule that returns counts, since an entry of slow rules can take longer.
  */
 final class EngineHealth {
   private EngineHealth() {}

@@ -347,7 +347,11 @@ public final class RaftNode implements AutoCloseable {
       peers.refresh(server);
       members.look(System.nanoTime());
       fitness.look(
-          info.isLeader(), monitor.ready(), machine.lastLogIndex(), info.getLastAppliedIndex());
+          info.isLeader(),
+          monitor.ready(),
+          machine.lastLogIndex(),
+          info.getLastAppliedIndex(),
+          host.blueprint().rulesCompleted());
       announceLeadership();
       backups.look();
       monitor.announceReadiness();

@@ -1,5 +1,6 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.StateReader;
@@ -302,8 +303,8 @@ final class EntryAssembly implements InputContext {
    *
    * @param deferred its commands that did not fit, which go into the next one
    */
-  void measured(EntryInFlight entry, EntryResult result, List<Waiting> deferred) {
-    cap.applied(entry.operations(), result.costs().each(), nanos());
+  void measured(EntryInFlight entry, EntryResult result, RuleTimes times, List<Waiting> deferred) {
+    cap.applied(entry.operations(), result.costs().each(), times, nanos());
     if (!deferred.isEmpty()) {
       lanes.takeBack(deferred, entry.operations().get(result.costs().fitting() - 1).laneName());
     }

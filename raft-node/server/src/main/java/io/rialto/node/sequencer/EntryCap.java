@@ -1,5 +1,6 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Cost;
 import java.util.List;
 
@@ -24,8 +25,9 @@ public interface EntryCap {
     return false;
   }
 
-  /** An entry with these operations has been applied, at these costs. */
-  default void applied(List<Waiting> operations, List<Cost> costs, long nowNanos) {}
+  /** An entry with these operations has been applied, at these costs and in these times. */
+  default void applied(
+      List<Waiting> operations, List<Cost> costs, RuleTimes times, long nowNanos) {}
 
   /** A new term begins, or a new jar comes. */
   default void forget() {}

@@ -60,7 +60,17 @@ final class Pace {
     isPruned = false;
   }
 
-  /** An entry of so many operations has been applied here. */
+  /**
+   * As how many operations an entry counts. A few slow rules put a follower as far behind as many
+   * operations do. One entry alone is never a lag, however long it takes.
+   */
+  static int weight(int operations, long ruleNanos) {
+    long freeNanos = TimeUnit.MILLISECONDS.toNanos(Limits.PACE_FREE_RULE_MILLIS);
+    long byTime = Limits.PACE_FREE_OPERATIONS * Math.min(ruleNanos, freeNanos) / freeNanos;
+    return (int) Math.max(operations, byTime);
+  }
+
+  /** An entry of this {@link #weight} has been applied here. */
   void applied(long index, int count) {
     long total = operations + count;
     operations = total;

@@ -1,6 +1,8 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
@@ -50,6 +52,7 @@ public final class Sequencer implements AutoCloseable {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
 
   private final ReplicatedMachine machine;
+  private final HostedMachine blueprint;
   private final ExternalInput input;
   private final Answers answers;
   private final Leaders leaders;
@@ -102,6 +105,7 @@ public final class Sequencer implements AutoCloseable {
       NodeClock clock,
       EventLoop loop) {
     this.machine = machine;
+    this.blueprint = machine.blueprint();
     this.input = input;
     this.answers = new Answers(responder, input, () -> loop.execute(this::submitEntries));
     this.leaders = leaders;
@@ -556,11 +560,12 @@ public final class Sequencer implements AutoCloseable {
     }
     assembly.ended(entry);
     if (failure == null) {
-      pace.applied(result.index(), entry.operations().size());
+      RuleTimes times = blueprint.ruleTimes(result.index());
+      pace.applied(result.index(), Pace.weight(entry.operations().size(), times.totalNanos()));
       operationsApplied = pace.operations();
       input.settled(entry.number());
       boolean mayDefer = takesCommands() && entry.term() == term;
-      assembly.measured(entry, result, answers.settle(entry.operations(), result, mayDefer));
+      assembly.measured(entry, result, times, answers.settle(entry.operations(), result, mayDefer));
       upgrade.applied(result);
       rewind.applied(result);
       entry.barriers().forEach(barrier -> barrier.complete(null));

@@ -165,7 +165,8 @@ class EntryCostTest {
   }
 
   private Plugged room(int level) {
-    return new Plugged(level == 1 ? new Room() : new RoomAtLevel2());
+    // No time passes in these rules, so that the host's speed does not size the entries.
+    return new Plugged(level == 1 ? new Room() : new RoomAtLevel2(), new RuleWatch(() -> 0));
   }
 
   /** The first entry of a cluster of 0.3.0. */

@@ -3,9 +3,11 @@ package io.rialto.node.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Cost;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.ExecuteRequest;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,11 @@ class MeasuredCapTest {
 
   private final MeasuredCap cap = new MeasuredCap();
   private long nowNanos;
+  private long ruleMicros = 5;
+  private long callbackMillis;
+
+  /** Stops the next entry's first command. */
+  private long pauseMillis;
 
   @Test
   void cheapCommandsReachFullEntriesByDoubling() {
@@ -71,10 +78,91 @@ class MeasuredCapTest {
     assertThat(entries(1, "Post", CHEAP)).containsExactly(1);
   }
 
-  private List<Integer> entries(int count, String type, Cost cost) {
+  @Test
+  void slowRulesFillATenthOfASecond() {
+    ruleMicros = 3_000;
+    assertThat(entries(8, "Check", CHEAP)).containsExactly(1, 2, 4, 8, 16, 32, 33, 33);
+    ruleMicros = 2_000_000;
+    assertThat(entries(4, "Sign", CHEAP)).containsOnly(1);
+  }
+
+  @Test
+  void aSlowMethodGainsNothingFromACheapOneAndCostsItNothing() {
+    entries(15, "Post", CHEAP);
+    ruleMicros = 20_000;
+    assertThat(entries(5, "Check", CHEAP)).containsExactly(1, 2, 4, 5, 5);
+    ruleMicros = 5;
+    assertThat(entries(1, "Post", CHEAP)).containsExactly(4096);
+  }
+
+  @Test
+  void methodsShareAnEntrysTimeAndAreChargedTheirOwn() {
+    List<Waiting> both = List.of(command("Check"), command("Post"));
+    for (int entry = 0; entry < 10; entry++) {
+      cap.beginEntry();
+      both.forEach(each -> cap.admit(each, 0, nowNanos));
+      cap.applied(
+          both,
+          List.of(CHEAP, CHEAP),
+          new RuleTimes(new long[] {60_000_000, 10_000_000}, 0),
+          nowNanos);
+    }
+    cap.beginEntry();
+
+    assertThat(IntStream.of(0, 0, 1, 1, 1, 1, 1).mapToObj(at -> cap.admit(both.get(at), 0, 0)))
+        .containsExactly(true, false, true, true, true, true, false);
+  }
+
+  @Test
+  void aMethodThatTurnsSlowIsMisjudgedOnce() {
+    entries(15, "Check", CHEAP);
+    ruleMicros = 3_000;
+
+    assertThat(entries(3, "Check", CHEAP)).containsExactly(4096, 33, 33);
+  }
+
+  @Test
+  void aGcPauseShrinksAFewEntries() {
+    entries(15, "Post", CHEAP);
+    pauseMillis = 500;
+
+    assertThat(entries(5, "Post", CHEAP)).containsExactly(4096, 786, 1573, 3147, 4096);
+  }
+
+  @Test
+  void aColdFirstCommandDelaysFullEntriesByFour() {
+    pauseMillis = 500;
+
+    assertThat(entries(17, "Post", CHEAP)).startsWith(1, 1, 1, 1, 1, 3).endsWith(4096);
+  }
+
+  @Test
+  void duplicatesDoNotLowerAMeasuredTime() {
+    ruleMicros = 20_000;
+    entries(5, "Check", CHEAP);
+    ruleMicros = 0;
+
+    assertThat(entries(5, "Check", Cost.NONE)).containsOnly(5);
+  }
+
+  @Test
+  void commandsGetAsLongAsSlowTimersTakeInEveryEntry() {
+    ruleMicros = 20_000;
+    entries(10, "Check", CHEAP);
+    callbackMillis = 200;
+    assertThat(entries(4, "Check", CHEAP)).containsExactly(5, 5, 10, 10);
+    callbackMillis = 0;
+    assertThat(entries(2, "Check", CHEAP)).containsExactly(10, 5);
+  }
+
+  private static Waiting command(String type) {
     ExecuteRequest.Builder request = ExecuteRequest.newBuilder();
     request.getCommandBuilder().setUser("alice").getCallBuilder().setType(type);
-    Waiting command = Operations.requestCommand(Caller.NOBODY, request.build(), null);
+    return Operations.requestCommand(Caller.NOBODY, request.build(), null);
+  }
+
+  private List<Integer> entries(int count, String type, Cost cost) {
+    Waiting command = command(type);
     return IntStream.range(0, count).mapToObj(entry -> entry(command, cost)).toList();
   }
 
@@ -84,7 +172,13 @@ class MeasuredCapTest {
     while (size < Limits.ENTRY_OPERATIONS_MAX && cap.admit(command, size, nowNanos)) {
       size++;
     }
-    cap.applied(Collections.nCopies(size, command), Collections.nCopies(size, cost), nowNanos);
+    long[] nanos = new long[size];
+    Arrays.fill(nanos, TimeUnit.MICROSECONDS.toNanos(ruleMicros));
+    nanos[0] += TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+    pauseMillis = 0;
+    RuleTimes times = new RuleTimes(nanos, TimeUnit.MILLISECONDS.toNanos(callbackMillis));
+    cap.applied(
+        Collections.nCopies(size, command), Collections.nCopies(size, cost), times, nowNanos);
     return size;
   }
 }

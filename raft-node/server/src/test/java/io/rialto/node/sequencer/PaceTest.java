@@ -43,6 +43,28 @@ class PaceTest {
   }
 
   @Test
+  void aFollowerThatIsSecondsOfSlowRulesBehindIsWaitedFor() {
+    apply(1);
+    long first = index;
+    for (int entry = 0; entry < 30; entry++) {
+      pace.applied(++index, Pace.weight(33, TimeUnit.MILLISECONDS.toNanos(100)));
+    }
+    pace.read("n2", first, false, NOW);
+    assertThat(pace.holdNanos(NOW)).isPositive();
+    pace.read("n2", index - 10, false, NOW);
+    assertThat(pace.holdNanos(NOW)).isZero();
+  }
+
+  @Test
+  void oneLongEntryIsNoLagAndCheapRulesCountByTheirNumber() {
+    apply(1);
+    pace.applied(index + 1, Pace.weight(OPERATIONS_PER_ENTRY, TimeUnit.MINUTES.toNanos(1)));
+    pace.read("n2", index, false, NOW);
+    assertThat(pace.holdNanos(NOW)).isZero();
+    assertThat(Pace.weight(1_000, TimeUnit.MILLISECONDS.toNanos(20))).isEqualTo(1_000);
+  }
+
+  @Test
   void oneSlowNodeDoesNotStopTheOthers() {
     readBehindBy(1_000);
     assertThat(pace.holdNanos(NOW)).isEqualTo(HOLD_NANOS_MAX);

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * the leader's client port, to which it forwards calls.
  *
  * <p>A leader commits an entry at least once a second, so the second time ends when it has stalled
- * or lost its quorum, and load alone does not end it. Thread-safe.
+ * or lost its quorum, and neither load nor an entry of many slow rules ends it. Thread-safe.
  */
 public final class LeaderStability {
   private record Announced(Leadership leadership, long nanos) {}
@@ -41,6 +41,7 @@ public final class LeaderStability {
         new LeaderStability(peers.leaders().nodeId(), peers.clocks()::heardForMillis, clock);
     peers.machine().onLeadershipChange(stability::leadershipChanged);
     peers.machine().onApplied(entry -> stability.applied());
+    peers.machine().blueprint().onRuleProgress(stability::applied);
     return stability;
   }
 

@@ -25,8 +25,13 @@ public final class AppliedEntries {
     waiters.reached(applied.index());
   }
 
-  void announce(EntryResult result) {
+  /** A part of an entry has been applied. */
+  void advanced() {
     latestNanos = System.nanoTime();
+  }
+
+  void announce(EntryResult result) {
+    advanced();
     any = true;
     hashes.add(result.index(), result.hash());
     for (Consumer<EntryResult> listener : listeners) {
@@ -49,7 +54,7 @@ public final class AppliedEntries {
     return hashes.at(index);
   }
 
-  /** How long ago the latest entry was applied, or the node was started. */
+  /** How long ago the latest entry or a part of one was applied, or the node was started. */
   public long sinceLatestMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - latestNanos);
   }

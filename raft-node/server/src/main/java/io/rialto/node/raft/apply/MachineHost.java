@@ -107,6 +107,7 @@ public final class MachineHost extends BaseStateMachine
     divergence =
         new DivergenceDetector(membership, blueprint, applied, directory, this::flush, failStop);
     applier = new EntryApplier(settings, state, divergence, maker, failStop);
+    blueprint.onRuleProgress(applied::advanced);
     shutdown =
         new RatisShutdown(
             this::division, membership, DirectoryMark.removed(directory)::set, failStop);

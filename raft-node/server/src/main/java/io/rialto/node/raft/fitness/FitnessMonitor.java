@@ -77,7 +77,8 @@ public final class FitnessMonitor implements AutoCloseable {
   }
 
   /** Hands leadership over if that is due. One thread, about once a second. */
-  public void look(boolean leads, boolean ready, long lastIndex, long appliedIndex) {
+  public void look(
+      boolean leads, boolean ready, long lastIndex, long appliedIndex, long rulesCompleted) {
     long nowNanos = System.nanoTime();
     isReady = ready;
     if (!leads) {
@@ -87,7 +88,7 @@ public final class FitnessMonitor implements AutoCloseable {
         problems.current().stream()
             .filter(problem -> HANDS_OVER.contains(problem.cause()))
             .findFirst();
-    if (stall.isStalled(leads, lastIndex, appliedIndex, nowNanos)) {
+    if (stall.isStalled(leads, lastIndex, appliedIndex, rulesCompleted, nowNanos)) {
       handOver.toAnyPeer(
           "standstill: this leader applies nothing after entry " + appliedIndex, nowNanos);
     } else if (isDiskFull) {

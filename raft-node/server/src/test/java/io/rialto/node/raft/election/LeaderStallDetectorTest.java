@@ -18,6 +18,7 @@ class LeaderStallDetectorTest {
 
   private final LeaderStallDetector watch = new LeaderStallDetector();
   private boolean stalled;
+  private long rules;
   private long nowNanos;
 
   @BeforeAll
@@ -70,6 +71,17 @@ class LeaderStallDetectorTest {
   }
 
   @Test
+  void aLongEntryIsNoStallUntilOneOfItsRulesHangs() {
+    for (rules = 1; rules < MANY; rules++) {
+      look(4, true, 9, 7);
+    }
+    look(5, true, 9, 7);
+    assertThat(stalled).isFalse();
+    look(1, true, 9, 7);
+    assertThat(stalled).isTrue();
+  }
+
+  @Test
   void aPauseOfTheWholeProcessIsNoStandstill() {
     look(2, true, 8, 7);
     nowNanos += TimeUnit.MINUTES.toNanos(1);
@@ -80,7 +92,7 @@ class LeaderStallDetectorTest {
   private void look(int times, boolean leads, long last, long applied) {
     for (int i = 0; i < times; i++) {
       nowNanos += TimeUnit.SECONDS.toNanos(1);
-      stalled |= watch.isStalled(leads, last, applied, nowNanos);
+      stalled |= watch.isStalled(leads, last, applied, rules, nowNanos);
     }
   }
 }
