@@ -1,5 +1,6 @@
 package io.rialto.node.hosting;
 
+import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
@@ -27,6 +28,9 @@ public interface HostedMachine extends Blueprint {
   }
 
   Decoder newDecoder();
+
+  /** The commands and queries of the code in force; the same instance until that changes. */
+  List<Contract.Method> methods();
 
   /** A sentence for each rule that has not returned in time. */
   default List<String> hungRules() {

@@ -1,6 +1,7 @@
 package io.rialto.node.metrics;
 
 import io.micrometer.core.instrument.Gauge;
+import io.prometheus.metrics.model.registry.Collector;
 import io.rialto.metrics.CertificateMetrics;
 import io.rialto.metrics.Metrics;
 import io.rialto.node.ingress.Ingress;
@@ -25,6 +26,7 @@ public final class NodeMetrics {
       Transport transport,
       Path directory,
       Supplier<Health> health) {
+    CallMetrics calls = new CallMetrics(ingress.sequencer().answered().calls());
     Metrics metrics =
         new Metrics()
             .with(
@@ -34,6 +36,8 @@ public final class NodeMetrics {
                         .register(registry))
             .with(new CommandMetrics(ingress.sequencer().answered()))
             .with(new AnswerSeconds(ingress.sequencer().answered()))
+            .with((Collector) calls::counts)
+            .with((Collector) calls::seconds)
             .with(new ProblemMetrics(node.monitor().problems()))
             .with(new LogMetrics(node))
             .with(new FollowerLag(node))

@@ -238,6 +238,11 @@ public final class Limits {
   /** An idle leader writes an entry this often, so that log time passes. */
   public static final int TICK_MILLIS = 1_000;
 
+  // Metrics.
+
+  /** Methods of a state machine that have series of their own. */
+  public static final int METRIC_METHODS_MAX = 128;
+
   // Clocks.
 
   /** A leader stamps entries only while its clock is this close to those of a majority. */

@@ -117,6 +117,11 @@ public final class Plugged implements HostedMachine {
   }
 
   @Override
+  public List<Contract.Method> methods() {
+    return inForce.methods();
+  }
+
+  @Override
   public List<String> hungRules() {
     return watch.hung();
   }

@@ -12,14 +12,23 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.MachineCall;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
-/** The loaded code of one jar. Any thread. */
-public record Rules(Service service, Contract contract) {
+/**
+ * The loaded code of one jar. Any thread.
+ *
+ * @param methods the contract's, which makes a new list each time
+ */
+public record Rules(Service service, Contract contract, List<Contract.Method> methods) {
 
   /** Throws {@link IllegalArgumentException} if the service's API cannot be carried. */
   Rules(Service service) {
     this(service, new Contract(service));
+  }
+
+  private Rules(Service service, Contract contract) {
+    this(service, contract, contract.methods());
   }
 
   /** Throws {@link IllegalArgumentException} if the jar cannot be used; says why. */

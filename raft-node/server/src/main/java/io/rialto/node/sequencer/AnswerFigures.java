@@ -1,6 +1,8 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.proto.shape.AnswerTimes;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -18,6 +20,27 @@ public final class AnswerFigures {
   private final LongAdder priceWaitNanos = new LongAdder();
   private final AtomicLongArray byTime = new AtomicLongArray(AnswerTimes.CLASSES);
   private final AnswerCounts counts = new AnswerCounts();
+  private final CallFigures calls;
+
+  AnswerFigures(CallFigures calls) {
+    this.calls = calls;
+  }
+
+  /** Counts one answer. */
+  void answered(Waiting operation, ResultCode code) {
+    counts.answered(operation, code);
+    Command command = operation.command();
+    if (command != null && command.hasCall() && !isTurnedAway(operation, code)) {
+      calls.answered(
+          command.getCall().getType(), false, code, System.nanoTime() - operation.arrivedNanos());
+    }
+  }
+
+  /** Such a command only looked for an earlier reply, and its caller gets another code. */
+  private static boolean isTurnedAway(Waiting operation, ResultCode code) {
+    return operation.fault() != null
+        || (operation.isLookup() && code == ResultCode.PREDECESSOR_MISSING);
+  }
 
   void answered(List<Waiting> answered) {
     long now = System.nanoTime();
@@ -39,6 +62,11 @@ public final class AnswerFigures {
   /** What was answered. */
   public AnswerCounts counts() {
     return counts;
+  }
+
+  /** The calls among them by method, and the queries. */
+  public CallFigures calls() {
+    return calls;
   }
 
   public long operations() {

@@ -21,7 +21,7 @@ final class Answers {
   private final AtomicInteger owed = new AtomicInteger();
   private final Map<String, Integer> owedByCaller = new ConcurrentHashMap<>();
   private final LargeRequests large = new LargeRequests();
-  private final AnswerFigures figures = new AnswerFigures();
+  private final AnswerFigures figures;
 
   /** Applied entries whose answers the responder has not begun to give. */
   private final AtomicInteger entriesQueued = new AtomicInteger();
@@ -31,7 +31,12 @@ final class Answers {
   /**
    * @param caughtUp runs, on any thread, when {@link #isBehind} has ended
    */
-  Answers(Consumer<List<Runnable>> responder, ExternalInput input, Runnable caughtUp) {
+  Answers(
+      Consumer<List<Runnable>> responder,
+      ExternalInput input,
+      CallFigures calls,
+      Runnable caughtUp) {
+    this.figures = new AnswerFigures(calls);
     this.caughtUp = caughtUp;
     this.input = input;
     this.responder = responder;
@@ -145,13 +150,13 @@ final class Answers {
   }
 
   private Runnable result(Waiting operation, Result settled) {
-    figures.counts().answered(operation, Replies.code(settled.reply().outcome()));
+    figures.answered(operation, Replies.code(settled.reply().outcome()));
     figures.counts().answered(settled.reply(), input.fetchedMillis(settled.reply()));
     return () -> operation.replyTo().settled(settled);
   }
 
   private Runnable refusal(Waiting operation, Refusal refusal) {
-    figures.counts().answered(operation, refusal.code());
+    figures.answered(operation, refusal.code());
     return () -> operation.replyTo().refused(refusal);
   }
 

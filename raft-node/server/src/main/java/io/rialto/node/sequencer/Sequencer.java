@@ -107,7 +107,12 @@ public final class Sequencer implements AutoCloseable {
     this.machine = machine;
     this.blueprint = machine.blueprint();
     this.input = input;
-    this.answers = new Answers(responder, input, () -> loop.execute(this::submitEntries));
+    this.answers =
+        new Answers(
+            responder,
+            input,
+            new CallFigures(blueprint::methods),
+            () -> loop.execute(this::submitEntries));
     this.leaders = leaders;
     this.stamps = stamps;
     this.clock = clock;

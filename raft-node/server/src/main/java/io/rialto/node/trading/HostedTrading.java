@@ -1,5 +1,6 @@
 package io.rialto.node.trading;
 
+import io.rialto.machine.plugin.Contract;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.ChassisLimits;
@@ -11,6 +12,7 @@ import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Trading as a node replicates it. */
@@ -27,6 +29,11 @@ public record HostedTrading(Trading trading) implements HostedMachine {
   @Override
   public Decoder newDecoder() {
     return new TradingDecoder();
+  }
+
+  @Override
+  public List<Contract.Method> methods() {
+    return trading.calls().methods();
   }
 
   @Override

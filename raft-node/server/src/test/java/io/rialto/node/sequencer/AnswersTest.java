@@ -15,7 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
-  private final Answers answers = new Answers(delivered -> {}, ExternalInput.NONE, () -> {});
+  private final Answers answers =
+      new Answers(delivered -> {}, ExternalInput.NONE, new CallFigures(List::of), () -> {});
 
   private static List<Waiting> operations(String user, int count) {
     return Collections.nCopies(count, Operations.openSession(new Caller(user, 1), null));
@@ -25,7 +26,9 @@ class AnswersTest {
   void noEntryFollowsWhileTheRepliesOfSeveralAreNotBuilt() {
     List<List<Runnable>> queued = new ArrayList<>();
     AtomicInteger wakes = new AtomicInteger();
-    Answers slow = new Answers(queued::add, ExternalInput.NONE, wakes::incrementAndGet);
+    Answers slow =
+        new Answers(
+            queued::add, ExternalInput.NONE, new CallFigures(List::of), wakes::incrementAndGet);
     Result done = new Result(Answer.done().reply(new Moment(1, 1, 0, "n1"), 0), false, null);
     EntryResult applied =
         new EntryResult(

@@ -5,6 +5,7 @@ import io.grpc.Deadline;
 import io.rialto.machine.Rejection;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.archive.Archive;
+import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.adapter.Prefetched;
@@ -19,6 +20,7 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.CallFigures;
 import io.rialto.node.sequencer.LargeRequests;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
@@ -50,12 +52,18 @@ final class Queries {
   private final MachineAdapter adapter;
   private final QueryThreads threads;
   private final Archive archive;
+  private final CallFigures figures;
   private final boolean isCustom;
   private final WaitingQueries waiting = new WaitingQueries();
   private final LargeRequests large = new LargeRequests();
 
   Queries(
-      ReplicatedMachine machine, MachineAdapter adapter, QueryThreads threads, Archive archive) {
+      ReplicatedMachine machine,
+      MachineAdapter adapter,
+      QueryThreads threads,
+      Archive archive,
+      CallFigures figures) {
+    this.figures = figures;
     this.machine = machine;
     this.adapter = adapter;
     this.threads = threads;
@@ -71,6 +79,7 @@ final class Queries {
    */
   CompletableFuture<QueryReply> answer(
       QueryRequest request, Supplier<CompletableFuture<Void>> reach) {
+    long arrivedNanos = System.nanoTime();
     MachineCall call = request.getCall();
     Query query = new Query(request);
     String user = query.identity.caller().user();
@@ -91,7 +100,17 @@ final class Queries {
         .thenComposeAsync(due -> reach.get(), inCall)
         .thenCompose(reached -> query.run())
         .thenComposeAsync(query::holdIfAwaiting, inCall)
-        .whenComplete((reply, failure) -> large.remove(user, call));
+        .whenComplete(
+            (reply, failure) -> {
+              large.remove(user, call);
+              ResultCode code = failure == null ? reply.getCode() : codeOf(failure);
+              figures.answered(call.getType(), true, code, System.nanoTime() - arrivedNanos);
+            });
+  }
+
+  private static ResultCode codeOf(Throwable failure) {
+    Refusal refusal = Failures.refusal(failure);
+    return refusal == null ? ResultCode.UNKNOWN_OUTCOME : refusal.code();
   }
 
   void close() {

@@ -68,7 +68,7 @@ public final class Reads {
       ReadThreads threads,
       QueryThreads queries,
       Archive archive) {
-    this.queries = new Queries(machine, adapter, queries, archive);
+    this.queries = new Queries(machine, adapter, queries, archive, sequencer.answered().calls());
     this.machine = machine;
     this.adapter = adapter;
     this.sequencer = sequencer;

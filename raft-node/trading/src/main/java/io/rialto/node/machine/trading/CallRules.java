@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.calls.CallsProto;
 import io.rialto.proto.calls.Permission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,17 +47,24 @@ public final class CallRules {
           new GetPriceSeries());
 
   public static final CallRules STANDARD =
-      new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);
+      new CallRules(List.of())
+          .with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);
 
   private final Map<String, DeclaredCall<?>> byType = new TreeMap<>();
+  private final List<Contract.Method> methods;
 
-  private CallRules() {}
+  private CallRules(List<Contract.Method> methods) {
+    this.methods = methods;
+  }
 
   /** These and a service's calls. Throws {@link IllegalStateException} if one is incomplete. */
   CallRules with(ServiceDescriptor service, List<CallRule<?>> rules) {
-    CallRules all = new CallRules();
+    List<Contract.Method> added = Contract.of("trading", service).methods();
+    List<Contract.Method> both = new ArrayList<>(methods);
+    both.addAll(added);
+    CallRules all = new CallRules(List.copyOf(both));
     all.byType.putAll(byType);
-    for (Contract.Method method : Contract.of("trading", service).methods()) {
+    for (Contract.Method method : added) {
       CallRule<?> rule =
           rules.stream()
               .filter(each -> each.requestType().isInstance(method.request()))
@@ -70,6 +78,11 @@ public final class CallRules {
           new DeclaredCall<>(method, permission, rule));
     }
     return all;
+  }
+
+  /** All commands and queries, in the order of their declaration. */
+  public List<Contract.Method> methods() {
+    return methods;
   }
 
   /** The request types of all commands. */
