@@ -16,6 +16,7 @@ import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StoreException;
+import io.rialto.proto.cluster.Vote;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param identity empty if its file is lost
  * @param members the voters, as the node last knew them; none if it does not say
  * @param hasVotes whether Ratis' term and vote are there
+ * @param vote empty if they are lost or damaged
  */
 public record NodeDisk(
     Path directory,
@@ -39,6 +41,7 @@ public record NodeDisk(
     List<String> members,
     Markers markers,
     boolean hasVotes,
+    Optional<Vote> vote,
     History history,
     Incarnation incarnation) {
 
@@ -111,6 +114,7 @@ public record NodeDisk(
             members,
             markers,
             !Identity.isUnused(directory),
+            StoredReplica.vote(group),
             history,
             recorded.isPresent()
                 ? recorded.get()

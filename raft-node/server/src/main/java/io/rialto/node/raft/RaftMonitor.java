@@ -153,7 +153,8 @@ public final class RaftMonitor {
         division.get().getRaftLog().getStartIndex(),
         division.get().getRaftLog().getLastCommittedIndex(),
         host.snapshotIndex(),
-        safety.tail(division.get()));
+        safety.tail(division.get()),
+        safety.vote());
   }
 
   /**

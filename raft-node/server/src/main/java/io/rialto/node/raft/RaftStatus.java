@@ -1,6 +1,8 @@
 package io.rialto.node.raft;
 
 import io.rialto.proto.cluster.LogTail;
+import io.rialto.proto.cluster.Vote;
+import java.util.Optional;
 
 /**
  * What the Raft engine of a node says about itself.
@@ -16,4 +18,5 @@ public record RaftStatus(
     long logStartIndex,
     long commitIndex,
     long snapshotIndex,
-    LogTail tail) {}
+    LogTail tail,
+    Optional<Vote> vote) {}

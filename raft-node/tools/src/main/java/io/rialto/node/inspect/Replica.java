@@ -17,6 +17,7 @@ import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupRecord;
 import io.rialto.proto.cluster.Incarnations;
+import io.rialto.proto.cluster.Vote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,11 @@ record Replica(
     if (!disk.hasVotes()) {
       facts.put("term and vote", "lost: a node cannot start on this directory");
     }
+    disk.vote().ifPresent(vote -> facts.put("term and vote", text(vote)));
+    StoredLog log = disk.history().log();
+    if (log.lastIndex() >= 0) {
+      facts.put("last entry", log.lastIndex() + " of term " + log.lastTerm());
+    }
     return new Replica(
         disk.directory(),
         nodeId,
@@ -103,6 +109,12 @@ record Replica(
         disk.history(),
         ReplicaMachine.of(disk.history(), work, jar),
         work);
+  }
+
+  private static String text(Vote vote) {
+    return "term "
+        + vote.getTerm()
+        + (vote.getVotedFor().isEmpty() ? ", has not voted" : ", voted for " + vote.getVotedFor());
   }
 
   private static Replica ofBackup(Path directory, RecordedBackups backups, String jar, Path work)

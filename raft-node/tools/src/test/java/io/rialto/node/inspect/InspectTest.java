@@ -53,7 +53,8 @@ class InspectTest {
     Path node = ReleasedData.unpack("users.zip", work);
 
     assertThat(inspect(0, node))
-        .contains("n1.2", "trading, version 1", "storage format  5", "hash ceb164b21728f96c");
+        .contains("n1.2", "trading, version 1", "storage format  5", "hash ceb164b21728f96c")
+        .contains("term and vote   term 3, voted for n1.2", "last entry      266 of term 3");
     assertThat(inspect(0, node, "--log", ".."))
         .contains("ADD,bob,7.00", "tick", "members n1.2", "reports hash")
         .doesNotContain("argon2");

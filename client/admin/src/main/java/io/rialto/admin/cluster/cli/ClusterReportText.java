@@ -57,7 +57,7 @@ final class ClusterReportText {
           row(
               width,
               node.id(),
-              report.isForeign(node) ? "FOREIGN" : node.isMoving() ? "MOVING" : node.role(),
+              role(node, report),
               node.isSilent()
                   ? "-"
                   : node.ready() && node.notReadyReasons().isEmpty() ? "yes" : "no",
@@ -94,6 +94,10 @@ final class ClusterReportText {
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
     ClusterVerdict.lines(report).forEach(line -> text.append(line).append(System.lineSeparator()));
     return text.toString();
+  }
+
+  static String role(ClusterReport.Node node, ClusterReport report) {
+    return report.isForeign(node) ? "FOREIGN" : node.isMoving() ? "MOVING" : node.role();
   }
 
   private static PriceHealth prices(ClusterReport report) {
@@ -346,6 +350,7 @@ final class ClusterReportText {
     json.put("appliedLogIndex", status.getAppliedLogIndex());
     json.put("appliedHash", appliedHash);
     json.put("logTime", status.getLogTimeMillis());
+    RaftStateText.addTo(json, status);
     json.put("commitLogIndex", status.getCommitLogIndex());
     json.put("snapshotLogIndex", status.getSnapshotLogIndex());
     json.put("uptimeMillis", status.getUptimeMillis());

@@ -37,6 +37,12 @@ final class ClusterStatusVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
+  @Option(
+      names = "--raft",
+      description =
+          "Show each node's term, vote and last log entry instead. --json always has them.")
+  private boolean raft;
+
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
@@ -46,7 +52,7 @@ final class ClusterStatusVerb implements Callable<Integer> {
       out.print(
           json
               ? ClusterReportText.json(report) + System.lineSeparator()
-              : ClusterReportText.table(report));
+              : raft ? RaftStateText.table(report) : ClusterReportText.table(report));
       out.flush();
       return report.isHealthy() ? ExitCodes.DONE : ExitCodes.FAILED;
     } catch (IllegalArgumentException e) {

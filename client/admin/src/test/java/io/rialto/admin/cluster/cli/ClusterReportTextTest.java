@@ -255,6 +255,48 @@ class ClusterReportTextTest {
         .contains("no node that answered is a ready leader", "were not compared");
   }
 
+  @Test
+  void aVoteThatIsNotReportedIsUnknownAndNotNone() {
+    NodeStatus.Builder released = NodeStatus.newBuilder().setRole(Role.FOLLOWER).setTerm(3);
+    released
+        .setCommitLogIndex(40)
+        .setAppliedLogIndex(39)
+        .getLogTailBuilder()
+        .setTerm(2)
+        .setLogIndex(41);
+    NodeStatus.Builder voted = released.clone();
+    voted.getVoteBuilder().setTerm(4).setVotedFor("n2");
+    NodeStatus.Builder unvoted = released.clone();
+    unvoted.getVoteBuilder().setTerm(3);
+    unvoted.getLogTailBuilder().clear();
+    ClusterReport report =
+        report(
+            Optional.empty(),
+            node("n1", voted.build()),
+            silent(Kind.TIMEOUT),
+            node("n3", unvoted.build()),
+            node("n4", released.build()),
+            node("n5", released.clearLogTail().build()),
+            node("n6", NodeStatus.newBuilder().setWaits("n6 is empty").build()));
+
+    assertThat(RaftStateText.table(report).lines().map(line -> line.replaceAll(" +", " ")))
+        .startsWith(
+            "node role term voted for last entry committed applied hash",
+            "n1 FOLLOWER 4 n2 41 of term 2 40 39 00000000",
+            "n2 SILENT - - - - - -",
+            "n3 FOLLOWER 3 none none 40 39 -",
+            "n4 FOLLOWER 3 unknown 41 of term 2 40 39 -",
+            "n5 FOLLOWER 3 unknown unknown 40 39 -",
+            "n6 WAITING - - - - - -",
+            "n6 is empty.");
+    var nodes = ClusterReportText.json(report).get("nodes");
+    assertThat(nodes.at("/0/vote")).hasToString("{\"term\":4,\"votedFor\":\"n2\"}");
+    assertThat(nodes.at("/0/lastEntry")).hasToString("{\"term\":2,\"logIndex\":41}");
+    assertThat(nodes.at("/2/vote")).hasToString("{\"term\":3,\"votedFor\":null}");
+    assertThat(nodes.at("/3/vote").isNull()).isTrue();
+    assertThat(nodes.at("/4/lastEntry").isNull()).isTrue();
+  }
+
   private static NodeStatus.Builder voter(String id) {
     NodeStatus.Builder status =
         NodeStatus.newBuilder().setNodeId(id).setRole(Role.FOLLOWER).setReady(true);

@@ -434,6 +434,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setQuotes(ingress.adapter().quotes())
             .setBackups(backups.figures())
             .addAllUnheardMembers(ingress.peers().clocks().unheard());
+    raft.vote().ifPresent(status::setVote);
     ingress.adapter().describe(standing, status);
     Succession succession = node.monitor().succession();
     if (!succession.equals(Succession.NONE)) {

@@ -9,10 +9,12 @@ import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.node.raft.ratis.floor.VoteFloor;
 import io.rialto.node.store.DamagedFileException;
 import io.rialto.proto.cluster.LogTail;
+import io.rialto.proto.cluster.Vote;
 import io.rialto.ratis.Patch;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.PatchListener;
 import io.rialto.ratis.StoredConfiguration;
+import io.rialto.ratis.StoredVote;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,6 +151,15 @@ public final class RaftSafety implements PatchListener, Closeable {
         .addAllOldVoters(ids(latest.getPreviousPeers()))
         .setComplete(isComplete)
         .build();
+  }
+
+  /** The term and the vote on the disk. Like {@link #tail}, it takes no lock. */
+  public Optional<Vote> vote() {
+    return context.vote().latest().map(RaftSafety::toProto);
+  }
+
+  static Vote toProto(StoredVote.Ballot stored) {
+    return Vote.newBuilder().setTerm(stored.term()).setVotedFor(stored.votedFor()).build();
   }
 
   private static List<String> ids(Collection<RaftPeer> peers) {

@@ -9,7 +9,9 @@ import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.ratis.floor.FloorMark;
 import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.node.store.Directories;
+import io.rialto.proto.cluster.Vote;
 import io.rialto.ratis.StoredConfiguration;
+import io.rialto.ratis.StoredVote;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -24,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -57,6 +60,11 @@ public record StoredReplica(
     DurableFiles.write(
         DataFile.VOTE.inGroup(group),
         "term=" + term + "\nvotedFor=" + RaftStorageMetadata.getDefault().getVotedFor() + "\n");
+  }
+
+  /** A stopped node's term and vote; empty if their file is missing or damaged. */
+  public static Optional<Vote> vote(Path group) throws IOException {
+    return StoredVote.read(DataFile.LOG.inGroup(group)).map(RaftSafety::toProto);
   }
 
   /** Whether a node runs on this directory of Ratis. Needs no right to write. */

@@ -51,6 +51,22 @@ class MetadataChecksumTest {
   }
 
   @Test
+  void theLatestVoteIsKnownAfterARestartUnlessItsFileIsDamaged() throws IOException {
+    StoredVote before = new StoredVote();
+    before.open(directory);
+    before.store(13, "n2");
+    StoredVote after = new StoredVote();
+    after.open(directory);
+    assertThat(after.latest()).isEqualTo(before.latest()).hasValue(new StoredVote.Ballot(13, "n2"));
+
+    after.store(14, "");
+    assertThat(after.latest()).hasValue(new StoredVote.Ballot(14, ""));
+
+    Files.writeString(after.file().path(), "#crc32c=0\nterm=14\nvotedFor=\n");
+    assertThat(StoredVote.read(directory)).isEmpty();
+  }
+
+  @Test
   void aVoteOfAnEarlierReleaseMustNotBeOlderThanTheLog() throws IOException {
     Files.writeString(directory.resolve(StoredVote.FILE), "#\nterm=03\nvotedFor=n2\n");
 
