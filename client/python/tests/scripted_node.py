@@ -123,8 +123,12 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
             return reply
 
     def Execute(self, request: trading.ExecuteRequest, context: Any) -> trading.Reply:
+        self.whenever_asked()
         self.requests.append(request)
+        self.tokens.append(dict(context.invocation_metadata()).get("authorization", ""))
         step = self.steps.popleft()
+        if isinstance(step, Lost):
+            context.abort(grpc.StatusCode.UNAVAILABLE, "Socket closed")
         assert isinstance(step, trading.Reply)
         return step
 

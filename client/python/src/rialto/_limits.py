@@ -4,14 +4,16 @@ SEQUENCE_WINDOW = 65_535
 """How far a sequence may be above the lowest unanswered one."""
 MESSAGE_BYTES_MAX = 16 * 1024 * 1024
 """A reply; the service sends far less."""
-REQUEST_BYTES_MAX = 64 * 1024
-"""A larger request is rejected unsent; no valid one comes near this."""
+REQUEST_BYTES_MAX = 66 * 1024
+"""A larger request is rejected unsent; no valid one reaches this."""
 EVENT_PAGE_MAX = 1000
 """Events in one reply."""
 EVENT_WAIT_SECONDS_MAX = 3.0
-"""How long a node holds a request for events while there are none."""
+"""How long a node holds a request for events, or a query that awaits a change."""
 CALL_RETRY_SECONDS_MAX = 480.0
-"""How long one call resends an order or a transfer: less than the shortest retention of client ids."""
+"""How long a command without a session is resent: less than the retention of request ids and client ids."""
+UNKNOWN_REQUESTS_MAX = 10_000
+"""Requests of unknown outcome whose retry window a client remembers."""
 
 CALLS_IN_FLIGHT_MAX = 250
 """On one connection. A node takes 256, which leaves room for probes; gRPC would queue more with their time running."""

@@ -87,16 +87,18 @@ class Calls:
         self.lookups_limit = RateLimit(" quote lookup", closing)
         self.rate_limits = (self.commands_limit, self.lookups_limit)
 
-    def call(self, method: Method[Q, R], request: Callable[[], Q], deadline: float) -> Ending[R]:
+    def call(
+        self, method: Method[Q, R], request: Callable[[], Q], deadline: float, *, is_uncertain: bool = False
+    ) -> Ending[R]:
         """Blocks until a reply settles the call or the deadline is there, in the time of `time.monotonic`.
 
         `request` is asked for each attempt. Raises RejectedError or RetryError if it is too large or there is no login
-        for it, and surely nothing has happened.
+        for it, and surely nothing has happened. `is_uncertain`: an earlier call of it may have taken effect.
         """
         first: Any = request()
         require_small(first)
         kind = first.command.call.type if method.is_command else ""
-        attempts = _Attempts(self, method, request, deadline, kind)
+        attempts = _Attempts(self, method, request, deadline, kind, is_uncertain)
         try:
             ending = attempts.next()
             while ending is None:
@@ -118,7 +120,13 @@ class _Attempts(Generic[Q, R]):
     """One call; each step returns its ending, or None if it goes on."""
 
     def __init__(
-        self, calls: Calls, method: Method[Q, R], request: Callable[[], Q], deadline: float, kind: str
+        self,
+        calls: Calls,
+        method: Method[Q, R],
+        request: Callable[[], Q],
+        deadline: float,
+        kind: str,
+        is_uncertain: bool,
     ) -> None:
         """`kind` names a typed command, for its turn under a rate limit."""
         self.is_awaited = True
@@ -132,7 +140,7 @@ class _Attempts(Generic[Q, R]):
         self._order = next(calls.orders)
         self._endpoint = ""
         self._refusal: Coded | None = None
-        self._is_uncertain = False
+        self._is_uncertain = is_uncertain
         self._trouble = ""
         self._failures_in_a_row = 0
         self._pauses_asked_in_a_row = 0

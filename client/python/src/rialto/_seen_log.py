@@ -43,7 +43,7 @@ class SeenLog:
                 return Question(Consistency.STRICT, 0, self._changes)
             return Question(Consistency.SESSION, self._log_index, self._changes)
 
-    def answered(self, question: Question, reply: trading.SummaryReply) -> None:
+    def answered(self, question: Question, reply: trading.SummaryReply | trading.QueryReply) -> None:
         """A read was answered or refused."""
         is_refused = reply.log_index == 0
         with self._lock:

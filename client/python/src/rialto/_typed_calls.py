@@ -1,18 +1,20 @@
-"""Carries the requests of calls.proto through Execute and Query."""
+"""Carries the requests of calls.proto, and those of a custom state machine, through Execute and Query."""
 
 from __future__ import annotations
 
+import math
 import time
+from collections.abc import Callable
 from typing import Any
 
-from . import _limits
 from ._contract import trading_pb2 as trading
-from ._methods import EXECUTE, POLL, QUERY
+from ._methods import EXECUTE, POLL, QUERY, Method
 from ._process import OwningProcess
 from ._retries import Calls
 from ._seen_log import SeenLog
-from .codes import ResultCode
-from .errors import RetryError, UnknownCallOutcomeError
+from ._unknown_requests import RetryWindow, UnknownRequests
+from .codes import Consistency, ResultCode
+from .errors import RetryError, RialtoError, UnknownCallOutcomeError
 
 
 class TypedCalls:
@@ -25,42 +27,107 @@ class TypedCalls:
         self._seen_log = seen_log
         self._process = process
         self._clock_offset_millis = 0
+        self._unknown = UnknownRequests()
 
-    def command(self, user: str, request: Any, request_id: str = "") -> trading.Reply:
-        """Without a request id, the request must be idempotent by itself."""
+    def command(self, user: str, request: Any, request_id: str = "", *, shows_id: bool = False) -> trading.Reply:
+        """Without a request id, the request must be idempotent by itself. With `shows_id`, the caller's user settles an
+        unknown outcome by passing the id again."""
         self._process.require()
         command = trading.Command(user=user, call=_call_of(request))
+        shown_id = request_id if shows_id else ""
+        earlier = self._unknown.window_of(shown_id, command)
+        window = earlier or RetryWindow()
 
         def attempt() -> trading.ExecuteRequest:
             # The leader refuses a delayed attempt, which could otherwise outlive its client id.
             sent_millis = _now_millis() + self._clock_offset_millis
+            if not window.seconds_left():
+                raise RetryError(ResultCode.UNAVAILABLE, "the time for retries is over")
             return trading.ExecuteRequest(request_id=request_id, command=command, sent_millis=sent_millis)
 
-        deadline = time.monotonic() + min(self.deadline_seconds, _limits.CALL_RETRY_SECONDS_MAX)
-        ending = self._calls.call(EXECUTE.reading(self._correct_clock), attempt, deadline)
+        if earlier is not None and not earlier.seconds_left():
+            raise _unknown(shown_id, window, "it was not sent again")
+        deadline = time.monotonic() + min(self.deadline_seconds, window.seconds_left())
+        method = EXECUTE.reading(self._correct_clock)
+        try:
+            ending = self._calls.call(method, attempt, deadline, is_uncertain=earlier is not None)
+        except BaseException as error:
+            # A signal handler can raise anywhere.
+            if not isinstance(error, RialtoError):
+                self._unknown.remember(shown_id, command, window)
+            elif earlier is not None:
+                raise _unknown(shown_id, window, error.message) from error
+            raise
         if ending.reply is not None and ending.is_settled:
+            if earlier is not None:
+                self._unknown.forget(shown_id, command)
             self._seen_log.seen(0, ending.reply.log_index)
             return ending.reply
         if ending.is_uncertain:
-            message = f"it may or may not have been applied; make the same call again ({ending.trouble})"
-            raise UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, message)
+            self._unknown.remember(shown_id, command, window)
+            raise _unknown(shown_id, window, ending.trouble)
         raise RetryError(ending.code, f"nothing happened by the deadline ({ending.trouble})")
 
     def query(self, request: Any) -> trading.QueryReply:
-        """A linearizable read."""
-        self._process.require()
+        """A linearizable read of trading."""
         query = trading.QueryRequest(call=_call_of(request))
         method = POLL if getattr(request, "wait_millis", 0) else QUERY
-        ending = self._calls.call(method, lambda: query, time.monotonic() + self.deadline_seconds)
+        reply = self._read(method, lambda: query, time.monotonic() + self.deadline_seconds)
+        self._seen_log.seen(reply.cluster_life, reply.log_index)
+        return reply
+
+    def machine_query(self, request: Any, consistency: Consistency, poll_end: float | None) -> trading.QueryReply:
+        """A read of a custom state machine, which a node may hold until `poll_end`; the deadline counts from then."""
+        call = _call_of(request)
+        question = self._seen_log.question(consistency)
+
+        def attempt() -> trading.QueryRequest:
+            # The last attempt may have shown another cluster incarnation.
+            nonlocal question
+            question = self._seen_log.question(consistency)
+            return trading.QueryRequest(
+                call=call,
+                consistency=trading.Consistency.Name(question.consistency),
+                min_log_index=question.min_log_index,
+                # With 0, the node would not say whether the query awaits anything.
+                wait_millis=0 if poll_end is None else max(1, math.ceil((poll_end - time.monotonic()) * 1000)),
+            )
+
+        def answered(reply: trading.QueryReply) -> trading.QueryReply:
+            self._seen_log.answered(question, reply)
+            return reply
+
+        method, start = (QUERY, time.monotonic()) if poll_end is None else (POLL, poll_end)
+        return self._read(method.reading(answered), attempt, start + self.deadline_seconds)
+
+    def _read(
+        self,
+        method: Method[trading.QueryRequest, trading.QueryReply],
+        attempt: Callable[[], trading.QueryRequest],
+        deadline: float,
+    ) -> trading.QueryReply:
+        self._process.require()
+        ending = self._calls.call(method, attempt, deadline)
         if ending.reply is None or not ending.is_settled:
             raise ending.retry_error("no node could answer")
-        self._seen_log.seen(ending.reply.cluster_life, ending.reply.log_index)
         return ending.reply
 
     def _correct_clock(self, reply: trading.Reply) -> trading.Reply:
         if reply.cluster_time_millis:
             self._clock_offset_millis = reply.cluster_time_millis - _now_millis()
         return reply
+
+
+def _unknown(request_id: str, window: RetryWindow, trouble: str) -> UnknownCallOutcomeError:
+    advice = "make the same call again"
+    if request_id and window.seconds_left():
+        advice += f" with request_id={request_id!r} within {math.ceil(window.seconds_left())} s"
+    elif request_id:
+        advice = f"the request id {request_id!r} may expire, so query the state to learn which"
+    message = f"it may or may not have been applied; {advice} ({trouble})"
+    unknown = UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, message)
+    unknown.request_id = request_id
+    return unknown
 
 
 def _call_of(request: Any) -> trading.MachineCall:

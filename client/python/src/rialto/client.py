@@ -10,7 +10,9 @@ from pathlib import Path
 from types import TracebackType
 from typing import TypeVar
 
-from . import _limits, _reading, replies
+from google.protobuf.message import Message
+
+from . import _limits, _machine_calls, _reading, replies
 from ._connections import Connections
 from ._contract import access_pb2
 from ._contract import trading_pb2 as trading
@@ -35,6 +37,7 @@ from .errors import Handle, RejectedError, RetryError
 from .trading import Trading
 
 T = TypeVar("T", bound=replies.Reply)
+M = TypeVar("M", bound=Message)
 
 
 class Client:
@@ -99,7 +102,8 @@ class Client:
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
         self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._process)
-        self._trading = Trading(TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process))
+        self._typed_calls = TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process)
+        self._trading = Trading(self._typed_calls)
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
         self._silence_watch = threading.Thread(
@@ -118,6 +122,38 @@ class Client:
     def trading(self) -> Trading:
         """Orders, transfers, events, the latest quotes and the cluster's rules, over this client's connections."""
         return self._trading
+
+    def call(
+        self, user: str, request: Message, reply_type: type[M], *, request_id: str | None = None
+    ) -> replies.CallReply[M]:
+        """Sends a command of a custom state machine, which is applied once per request id. It needs no session.
+
+        `request` and `reply_type` are of the classes that protoc has generated from the state machine's schema. If the
+        schema rules them out, TypeError is raised and nothing is sent. `request_id` has 1 to 64 printable ASCII
+        characters, and is random by default.
+
+        Raises RejectedError, whose `detail` is the rule's reason, RetryError, or UnknownCallOutcomeError. To settle
+        the latter, repeat the call with the error's `request_id`. This client refuses to do so after 8 minutes; a
+        repeat by another must end within nine minutes of the first call's start. An exception from a signal handler
+        has the id as `rialto_request_id`.
+        """
+        return _machine_calls.call(self._typed_calls, user, request, reply_type, request_id)
+
+    def query(
+        self,
+        request: Message,
+        reply_type: type[M],
+        consistency: Consistency = Consistency.STRICT,
+        *,
+        wait_seconds: float = 0,
+    ) -> replies.QueryReply[M]:
+        """Asks a query of a custom state machine; the types are as for `call`.
+
+        While the state machine says that the query awaits a change, it waits for up to `wait_seconds`, which may be
+        infinite. That time comes on top of the deadline. Raises RejectedError, or RetryError after an outage as long as
+        the deadline or when the client is closed.
+        """
+        return _machine_calls.query(self._typed_calls, request, reply_type, consistency, wait_seconds)
 
     def add(self, user: str, amount_cents: int) -> replies.AmountReply:
         """Puts money into an account, which creates it."""

@@ -39,7 +39,7 @@ class RejectedError(RialtoError):
     `needed` and `available` are cents with INSUFFICIENT_FUNDS or the detail POSITION_LIMIT, shares with
     INSUFFICIENT_SHARES, else 0. `log_index`
     says where the rejection stands in the log, 0 if it is not there. `detail` is empty, or says more than the code,
-    such as "UNKNOWN_SYMBOL" with NO_VALID_QUOTE.
+    such as "UNKNOWN_SYMBOL" with NO_VALID_QUOTE, or a custom state machine's reason with RULE_FAILED.
     """
 
     detail: str = ""
@@ -64,7 +64,11 @@ class EventGapError(RejectedError):
 
 
 class UnknownCallOutcomeError(RialtoError):
-    """A command of `Client.trading` may have been applied. It has no handle: the same call again settles it."""
+    """A command of `Client.trading` or `Client.call` may have been applied. It has no handle: the same call again
+    settles it."""
+
+    request_id: str = ""
+    """Of `Client.call`, which must be given it to repeat the command. Else empty."""
 
 
 class RetryError(RialtoError):

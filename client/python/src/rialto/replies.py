@@ -4,6 +4,9 @@ cluster's own clock; shares are whole."""
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from typing import Generic, TypeVar
+
+M = TypeVar("M")
 
 
 @dataclass(frozen=True)
@@ -15,6 +18,27 @@ class Reply:
     log_time_millis: int
     number: int
     """The transaction number under which the audit log has it."""
+
+
+@dataclass(frozen=True)
+class CallReply(Reply, Generic[M]):
+    """A command of a custom state machine was applied."""
+
+    body: M
+    """The state machine's reply."""
+    duplicate: bool
+    """An earlier attempt with the same request id was applied, and this is its reply."""
+
+
+@dataclass(frozen=True)
+class QueryReply(Generic[M]):
+    """A custom state machine's answer, from its state after one log index."""
+
+    body: M
+    log_index: int
+    log_time_millis: int
+    timed_out: bool
+    """The wait has ended before the awaited change, and `body` is the answer so far."""
 
 
 @dataclass(frozen=True)

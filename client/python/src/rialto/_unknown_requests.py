@@ -1,0 +1,55 @@
+"""For how long a command without a session may be sent again."""
+
+from __future__ import annotations
+
+import hashlib
+import threading
+import time
+
+from . import _limits
+from ._contract import trading_pb2 as trading
+
+
+class RetryWindow:
+    """Measured on both clocks: the monotonic one stops while the host is suspended, and the other can be set back."""
+
+    def __init__(self) -> None:
+        self._opened = time.monotonic()
+        self._opened_wall = time.time()
+
+    def seconds_left(self) -> float:
+        """0 once it is over."""
+        age = max(time.monotonic() - self._opened, time.time() - self._opened_wall)
+        return max(0.0, _limits.CALL_RETRY_SECONDS_MAX - age)
+
+
+class UnknownRequests:
+    """The latest requests that ended as unknown. A caller settles one by sending it again, and that call must stay
+    within the window of the first. Thread-safe."""
+
+    def __init__(self) -> None:
+        self._lock = threading.RLock()
+        self._windows: dict[tuple[str, bytes], RetryWindow] = {}
+
+    def window_of(self, request_id: str, command: trading.Command) -> RetryWindow | None:
+        """None unless the same command ended as unknown under the same id."""
+        with self._lock:
+            return self._windows.get(_key(request_id, command)) if self._windows else None
+
+    def remember(self, request_id: str, command: trading.Command, window: RetryWindow) -> None:
+        """Without a request id there is nothing that could expire."""
+        if not request_id:
+            return
+        with self._lock:
+            self._windows.setdefault(_key(request_id, command), window)
+            if len(self._windows) > _limits.UNKNOWN_REQUESTS_MAX:
+                del self._windows[next(iter(self._windows))]
+
+    def forget(self, request_id: str, command: trading.Command) -> None:
+        """Its outcome is known now."""
+        with self._lock:
+            self._windows.pop(_key(request_id, command), None)
+
+
+def _key(request_id: str, command: trading.Command) -> tuple[str, bytes]:
+    return request_id, hashlib.sha256(command.SerializeToString()).digest()
