@@ -58,6 +58,12 @@ final class WaitingQueries {
     boolean isOutdated;
     boolean hasTimedOut;
 
+    /** The log index of its last run that awaited a change. */
+    long awaitedAtIndex;
+
+    /** The last entry that has changed a row under its prefixes, or may have. */
+    long changedAtIndex;
+
     Query(Supplier<CompletableFuture<Run>> again) {
       this.again = again;
     }
@@ -110,7 +116,7 @@ final class WaitingQueries {
         return;
       }
       Set<ByteBuffer> changed = hasGap ? byPrefix.keySet() : prefixesIn(result.changes());
-      changed.forEach(prefix -> byPrefix.get(prefix).forEach(this::wake));
+      changed.forEach(prefix -> byPrefix.get(prefix).forEach(this::noteChange));
     }
     runWoken();
   }
@@ -138,6 +144,11 @@ final class WaitingQueries {
       wake(query);
     }
     runWoken();
+  }
+
+  private void noteChange(Query query) {
+    query.changedAtIndex = appliedIndex;
+    wake(query);
   }
 
   private void wake(Query query) {
@@ -186,10 +197,27 @@ final class WaitingQueries {
 
   private void settle(Query query, Run run) {
     if (run.awaited().isEmpty()) {
-      query.reply.complete(run.reply());
+      query.reply.complete(finalReply(query, run.reply()));
     } else if (!keepWaiting(query, run)) {
-      query.reply.complete(run.reply().toBuilder().setTimedOut(true).build());
+      query.reply.complete(heldReply(query, run.reply()).setTimedOut(true).build());
     }
+  }
+
+  private synchronized QueryReply.Builder heldReply(Query query, QueryReply reply) {
+    return reply.toBuilder().setAwaitedAtLogIndex(query.awaitedAtIndex);
+  }
+
+  /**
+   * Judges by log indexes alone, so that a slow or paused node reports no miss. A view can be ahead
+   * of {@link #applied}, and then it is not known yet what its last entries have changed.
+   */
+  private synchronized QueryReply finalReply(Query query, QueryReply reply) {
+    boolean isWoken = query.changedAtIndex > query.awaitedAtIndex;
+    return heldReply(query, reply)
+        .setWoken(isWoken)
+        .setMissedWakeUp(
+            !isWoken && reply.getCode() == ResultCode.OK && reply.getLogIndex() <= appliedIndex)
+        .build();
   }
 
   private synchronized boolean keepWaiting(Query query, Run run) {
@@ -209,7 +237,10 @@ final class WaitingQueries {
       countByLength.merge(prefix.remaining(), 1, Integer::sum);
     }
     query.isRunning = false;
-    if (query.isOutdated || mayHaveMissed) {
+    query.awaitedAtIndex = run.reply().getLogIndex();
+    if (mayHaveMissed) {
+      noteChange(query);
+    } else if (query.isOutdated) {
       wake(query);
     }
     return true;

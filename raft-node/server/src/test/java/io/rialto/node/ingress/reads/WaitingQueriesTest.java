@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.reads;
 
+import io.rialto.proto.trading.ResultCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
@@ -39,7 +40,69 @@ class WaitingQueriesTest {
     apply(Table.PLUGGED, "jobs/1");
     runs.remove().complete(run());
 
-    assertThat(reply).isCompletedWithValue(run().reply());
+    assertThat(reply)
+        .isCompletedWithValue(
+            run().reply().toBuilder().setAwaitedAtLogIndex(3).setWoken(true).build());
+  }
+
+  @Test
+  void aFinalAnswerWithoutAChangeUnderThePrefixIsAMissedWakeUp() {
+    apply(Table.PLUGGED, "first");
+    CompletableFuture<QueryReply> reply = hold("ada", run("wrong/"));
+    apply(Table.PLUGGED, "wrong/1");
+    runs.remove().complete(run("wrong/"));
+    apply(Table.PLUGGED, "jobs/1");
+    waitOver.complete(null);
+    runs.remove().complete(run());
+
+    assertThat(reply)
+        .isCompletedWithValue(
+            run().reply().toBuilder().setAwaitedAtLogIndex(2).setMissedWakeUp(true).build());
+  }
+
+  @Test
+  void aChangeThatRacesWithTheEndOfTheWaitIsNoMissedWakeUp() {
+    assertThat(afterTheWait(() -> apply(Table.PLUGGED, "a"), ResultCode.OK).getMissedWakeUp())
+        .as("applied during the last run")
+        .isFalse();
+    assertThat(afterTheWait(() -> index++, ResultCode.OK).getMissedWakeUp())
+        .as("in the view, and not reported yet")
+        .isFalse();
+    Runnable snapshot =
+        () -> {
+          index += 50;
+          apply(Table.META, "b");
+        };
+    assertThat(afterTheWait(snapshot, ResultCode.OK).getMissedWakeUp())
+        .as("in a snapshot")
+        .isFalse();
+  }
+
+  @Test
+  void aChangeBeforeTheQueryWasHeldIsNoMissedWakeUp() {
+    Run outdated = run("a");
+    apply(Table.PLUGGED, "a");
+    CompletableFuture<QueryReply> reply = hold("ada", outdated);
+    runs.remove().complete(run());
+
+    assertThat(reply.join().getMissedWakeUp()).isFalse();
+  }
+
+  @Test
+  void aRejectionIsNoMissedWakeUp() {
+    Runnable elsewhere = () -> apply(Table.PLUGGED, "b");
+
+    assertThat(afterTheWait(elsewhere, ResultCode.OK).getMissedWakeUp()).isTrue();
+    assertThat(afterTheWait(elsewhere, ResultCode.RULE_FAILED).getMissedWakeUp()).isFalse();
+  }
+
+  private QueryReply afterTheWait(Runnable duringTheLastRun, ResultCode code) {
+    apply(Table.META, "before");
+    CompletableFuture<QueryReply> reply = hold("ada", run("a"));
+    waitOver.complete(null);
+    duringTheLastRun.run();
+    runs.remove().complete(new Run(run().reply().toBuilder().setCode(code).build(), List.of()));
+    return reply.join();
   }
 
   @Test
