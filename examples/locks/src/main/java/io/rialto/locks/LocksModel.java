@@ -15,6 +15,9 @@ public final class LocksModel implements Model {
   /** In the order of their tokens. Here the ends are in log time. */
   private final List<Lease.Builder> leases = new ArrayList<>();
 
+  /** Only of the generator: the claims that the cluster has granted, as far as it has heard. */
+  private final List<Place> granted = new ArrayList<>();
+
   private long lastToken;
   private long nowMillis;
 
@@ -89,9 +92,11 @@ public final class LocksModel implements Model {
 
   @Override
   public Message nextCommand(RandomGenerator random) {
-    String lock = "lock" + random.nextInt(40);
-    String owner = "owner" + random.nextInt(8);
-    return switch (random.nextInt(4)) {
+    int choice = random.nextInt(4);
+    Place place = choice < 2 ? likelyPlace(random) : anyPlace(random);
+    String lock = place.getLock();
+    String owner = place.getOwner();
+    return switch (choice) {
       case 0 -> RenewRequest.newBuilder().setLock(lock).setOwner(owner).build();
       case 1 -> ReleaseRequest.newBuilder().setLock(lock).setOwner(owner).build();
       default ->
@@ -105,10 +110,55 @@ public final class LocksModel implements Model {
 
   @Override
   public Message nextQuery(RandomGenerator random) {
-    String lock = "lock" + random.nextInt(40);
+    Place place = likelyPlace(random);
     return random.nextBoolean()
-        ? HoldsRequest.newBuilder().setLock(lock).setOwner("owner" + random.nextInt(8)).build()
-        : QueueRequest.newBuilder().setLock(lock).setFromToken(random.nextInt(2_000)).build();
+        ? HoldsRequest.newBuilder().setLock(place.getLock()).setOwner(place.getOwner()).build()
+        : QueueRequest.newBuilder().setLock(place.getLock()).setFromToken(place.getToken()).build();
+  }
+
+  @Override
+  public long nextWaitMillis(Message query, RandomGenerator random) {
+    return query instanceof HoldsRequest && random.nextInt(4) != 0 ? random.nextInt(50, 2_000) : 0;
+  }
+
+  @Override
+  public void observeReply(Message request, Message reply) {
+    if (request instanceof AcquireRequest acquire) {
+      forget(acquire.getLock(), acquire.getOwner());
+      granted.add(
+          Place.newBuilder()
+              .setLock(acquire.getLock())
+              .setOwner(acquire.getOwner())
+              .setToken(((Claim) reply).getToken())
+              .build());
+    } else if (request instanceof ReleaseRequest release) {
+      forget(release.getLock(), release.getOwner());
+    }
+  }
+
+  @Override
+  public void observeRejection(Message request, String reason) {
+    if (request instanceof RenewRequest renew && reason.equals("NO_CLAIM")) {
+      forget(renew.getLock(), renew.getOwner());
+    }
+  }
+
+  private void forget(String lock, String owner) {
+    granted.removeIf(place -> place.getLock().equals(lock) && place.getOwner().equals(owner));
+  }
+
+  /** Mostly a claim that was granted, and now and then one that may not exist. */
+  private Place likelyPlace(RandomGenerator random) {
+    return granted.isEmpty() || random.nextInt(5) == 0
+        ? anyPlace(random)
+        : granted.get(random.nextInt(granted.size()));
+  }
+
+  private static Place anyPlace(RandomGenerator random) {
+    return Place.newBuilder()
+        .setLock("lock" + random.nextInt(40))
+        .setOwner("owner" + random.nextInt(8))
+        .build();
   }
 
   private void remove(Lease.Builder ended) {

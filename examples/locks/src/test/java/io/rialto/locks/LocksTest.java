@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LocksTest {
@@ -131,6 +132,23 @@ class LocksTest {
       assertThat(outcome(() -> locks.execute("ada", command)))
           .isEqualTo(outcome(() -> model.execute(command, null)));
     }
+  }
+
+  @Test
+  void theModelsLoadUsesTheTokensThatWereGivenOutUntilTheirRelease() {
+    Model generator = new LocksModel();
+    Random random = new Random(1);
+    Message fromToken = QueueRequest.newBuilder().setLock("door").setFromToken(987_654).build();
+
+    generator.observeReply(
+        AcquireRequest.newBuilder().setLock("door").setOwner("ada").build(),
+        Claim.newBuilder().setToken(987_654).build());
+    assertThat(Stream.generate(() -> generator.nextQuery(random)).limit(50))
+        .contains(fromToken, check("ada"));
+
+    generator.observeReply(release("ada"), Released.getDefaultInstance());
+    assertThat(Stream.generate(() -> generator.nextQuery(random)).limit(50))
+        .doesNotContain(fromToken, check("ada"));
   }
 
   private Claim acquire(String owner) throws Rejection {

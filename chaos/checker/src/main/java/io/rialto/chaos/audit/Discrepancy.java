@@ -58,7 +58,9 @@ public record Discrepancy(Kind kind, long number, String text, List<String> oper
     /** The audit log cannot be read. */
     UNREADABLE,
     /** The event feed skipped, repeated, reordered or altered an event. */
-    FEED
+    FEED,
+    /** A waiting query was not woken by the change that made its answer final. */
+    WAKE_UP
   }
 
   public Discrepancy {

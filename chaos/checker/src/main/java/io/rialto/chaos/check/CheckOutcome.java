@@ -15,7 +15,8 @@ public record CheckOutcome(
     Figures figures,
     Findings findings,
     List<Discrepancy> violations,
-    List<String> doubts) {
+    List<String> doubts,
+    Coverage coverage) {
 
   /**
    * How much was looked at.
@@ -50,6 +51,13 @@ public record CheckOutcome(
       long users,
       long auditLogs,
       long elapsedMillis) {}
+
+  /** The same for a caller who takes a gap in the coverage for a failure. */
+  public CheckOutcome requiringCoverage() {
+    return judgement == Judgement.PASS && !coverage.gaps().isEmpty()
+        ? new CheckOutcome(Judgement.FAIL, figures, findings, violations, doubts, coverage)
+        : this;
+  }
 
   /** How many commands were acknowledged and are gone. */
   public long lost() {

@@ -44,6 +44,7 @@ public final class CheckText {
         figures.faults(),
         figures.exits(),
         figures.elapsedMillis() / 1000.0);
+    text.append(CoverageText.table(outcome.coverage()));
     for (Discrepancy violation : outcome.violations()) {
       text.append("  ").append(violation.kind()).append(": ").append(violation.line());
       text.append(System.lineSeparator());
@@ -55,6 +56,7 @@ public final class CheckText {
     for (String doubt : outcome.doubts()) {
       text.append("  OPEN: ").append(doubt).append(System.lineSeparator());
     }
+    text.append(CoverageText.gaps(outcome.coverage()));
     text.append(verdict(outcome)).append(System.lineSeparator());
     return text.toString();
   }
@@ -63,12 +65,14 @@ public final class CheckText {
     return switch (outcome.judgement()) {
       case PASS -> "PASS: one service that keeps the rules can have done all this";
       case FAIL ->
-          String.format(
-              Locale.ROOT,
-              "FAIL: %,d violations, %,d commands lost, %,d doubled",
-              outcome.violationCount(),
-              outcome.lost(),
-              outcome.duplicated());
+          outcome.violationCount() == 0
+              ? "FAIL: no violation was found, but the coverage has gaps"
+              : String.format(
+                  Locale.ROOT,
+                  "FAIL: %,d violations, %,d commands lost, %,d doubled",
+                  outcome.violationCount(),
+                  outcome.lost(),
+                  outcome.duplicated());
       case UNKNOWN ->
           "UNKNOWN: no violation was found, but part of the history could not be checked";
     };
@@ -112,6 +116,7 @@ public final class CheckText {
     }
     ArrayNode doubts = json.putArray("doubts");
     outcome.doubts().forEach(doubts::add);
+    json.set("coverage", CoverageText.json(outcome.coverage()));
     json.put("seed", figures.seed());
     json.put("elapsedMillis", figures.elapsedMillis());
     return json;

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:pass",
-      "1:fail: violations were found",
+      "1:fail: violations were found, or gaps with --require-coverage",
       "2:invalid options, or no readable history",
       "3:unknown: no violation was found, but the check is incomplete; this is not a" + " pass"
     })
@@ -53,6 +53,11 @@ public final class CheckVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Option(
+      names = "--require-coverage",
+      description = "Fail if a method, a field of its request or a wait was not exercised.")
+  private boolean requiresCoverage;
+
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
@@ -60,7 +65,8 @@ public final class CheckVerb implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      CheckOutcome outcome = HistoryCheck.check(file(), machine.jar());
+      CheckOutcome found = HistoryCheck.check(file(), machine.jar());
+      CheckOutcome outcome = requiresCoverage ? found.requiringCoverage() : found;
       out.print(json ? CheckText.json(outcome) + System.lineSeparator() : CheckText.text(outcome));
       out.flush();
       return switch (outcome.judgement()) {

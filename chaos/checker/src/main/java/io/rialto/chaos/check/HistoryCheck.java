@@ -208,7 +208,16 @@ public final class HistoryCheck {
             replayed.users(),
             logs.count(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
-    return new CheckOutcome(judgement, figures, findings, violations(), List.copyOf(doubts));
+    return new CheckOutcome(
+        judgement, figures, findings, violations(), List.copyOf(doubts), coverage());
+  }
+
+  private Coverage coverage() {
+    return machine.isPresent()
+        ? CoverageCount.ofCustom(
+            history.operations, machine.get().contract(), machine.get().canWait())
+        : CoverageCount.ofTrading(
+            history.operations, history.began == null ? List.of() : history.began.load());
   }
 
   /** The first of each kind; those that name a command say what was called and answered too. */

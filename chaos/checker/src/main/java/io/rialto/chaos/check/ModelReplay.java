@@ -51,6 +51,10 @@ final class ModelReplay implements Replay {
       new PriorityQueue<>(Comparator.comparingLong(read -> read.reply().getLogIndex()));
   private final Set<String> users = new HashSet<>();
   private long toldIndex;
+
+  /** The last entry in which the service's {@code timePassed} has changed rows. */
+  private long timerIndex;
+
   private long reads;
   private long events;
 
@@ -81,7 +85,10 @@ final class ModelReplay implements Replay {
     switch (logged.method()) {
       case "restored" -> model.restored(logged.timeMillis());
       case "resumed" -> model.resumed(logged.timeMillis(), logged.sinceMillis());
-      case "timePassed" -> timePassed(logged.logIndex(), logged.timeMillis());
+      case "timePassed" -> {
+        timerIndex = logged.logIndex();
+        timePassed(logged.logIndex(), logged.timeMillis());
+      }
       default -> findings.add(Kind.RULE, 0, "there is no callback " + logged.method());
     }
   }
@@ -147,6 +154,30 @@ final class ModelReplay implements Replay {
               read.reply().getMessage(),
               read.reply().getReason())
           .ifPresent(text -> findings.add(Kind.READ, 0, text + ": " + read.operation().describe()));
+      checkWakeUp(read);
+    }
+  }
+
+  /**
+   * A service that works off deadlines in bounded steps may answer by a deadline before the step
+   * that changes its row. So a miss does not count if the entry that was read took such a step.
+   */
+  private void checkWakeUp(Read read) {
+    QueryReply reply = read.reply();
+    if (reply.getMissedWakeUp() && reply.getLogIndex() != timerIndex) {
+      Contract.Method method = contract.query(read.call().getType());
+      findings.add(
+          Kind.WAKE_UP,
+          0,
+          method.name()
+              + " "
+              + shown(method.parseRequest(read.call().getBody()))
+              + " missed a wake-up. It waited at log index "
+              + reply.getAwaitedAtLogIndex()
+              + " and had its final answer at "
+              + reply.getLogIndex()
+              + ", but no row had changed under the prefixes that awaits returned: "
+              + read.operation().describe());
     }
   }
 

@@ -22,6 +22,15 @@ public sealed interface Call {
   /** Every user's account at one log index. */
   record ReadAll(Consistency consistency) implements Call {}
 
-  /** A typed query, of trading or of a custom state machine. */
-  record Query(MachineCall request, Consistency consistency) implements Call {}
+  /**
+   * A typed query, of trading or of a custom state machine.
+   *
+   * @param waitMillis for how long it was willing to wait for a change
+   */
+  record Query(MachineCall request, Consistency consistency, long waitMillis) implements Call {
+    /** One that does not wait. */
+    public Query(MachineCall request, Consistency consistency) {
+      this(request, consistency, 0);
+    }
+  }
 }

@@ -36,6 +36,10 @@ final class HistoryLine {
     ObjectNode object = JSON.createObjectNode();
     object.put("record", RECORDS.name(line)).put("at", line.nanos());
     RECORDS.fields(RECORDS.name(line), new WrittenFields(object, false), line);
+    // The lists of the first release are written even if they are empty; this later one is not.
+    if (object.path("load").isEmpty()) {
+      object.remove("load");
+    }
     try {
       byte[] written = JSON.writeValueAsBytes(object);
       byte[] ended = Arrays.copyOf(written, written.length + 1);

@@ -23,6 +23,7 @@ public sealed interface HistoryRecord {
    * @param nodes those whose replicas must agree at the end
    * @param simulatedQuotes whether prices come from the simulated source, whose keys can be checked
    * @param operationsMin how many acknowledged operations are enough work for a verdict
+   * @param load the methods of trading that the load is meant to call; empty if that is not known
    */
   @JsonTypeName("began")
   record RunBegan(
@@ -32,13 +33,35 @@ public sealed interface HistoryRecord {
       long seed,
       List<String> nodes,
       boolean simulatedQuotes,
-      long operationsMin)
+      long operationsMin,
+      List<String> load)
       implements HistoryRecord {
 
     public static final int FORMAT_VERSION = 1;
 
     public RunBegan {
       nodes = List.copyOf(nodes);
+      load = List.copyOf(load);
+    }
+
+    /** Of a run that does not say what its load calls. */
+    public RunBegan(
+        long nanos,
+        int formatVersion,
+        long startedMillis,
+        long seed,
+        List<String> nodes,
+        boolean simulatedQuotes,
+        long operationsMin) {
+      this(
+          nanos,
+          formatVersion,
+          startedMillis,
+          seed,
+          nodes,
+          simulatedQuotes,
+          operationsMin,
+          List.of());
     }
   }
 

@@ -64,6 +64,10 @@ final class MessageForms {
         .setLogIndex(fields.number("logIndex", given.getLogIndex()))
         .setLogTimeMillis(fields.number("logTime", given.getLogTimeMillis()))
         .setBody(hex(fields, "body", given.getBody()))
+        .setTimedOut(fields.flag("timedOut", given.getTimedOut()))
+        .setAwaitedAtLogIndex(fields.number("awaitedAt", given.getAwaitedAtLogIndex()))
+        .setWoken(fields.flag("woken", given.getWoken()))
+        .setMissedWakeUp(fields.flag("missedWakeUp", given.getMissedWakeUp()))
         .build();
   }
 

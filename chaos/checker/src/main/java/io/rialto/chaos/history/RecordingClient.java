@@ -10,6 +10,7 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,9 +107,18 @@ public final class RecordingClient implements AutoCloseable {
 
   /** As {@link RialtoClient#query}. */
   public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+    return query(query, consistency, Duration.ZERO);
+  }
+
+  /** The same with a wait for a change, unless that is zero. */
+  public CompletableFuture<QueryReply> query(
+      Message query, Consistency consistency, Duration wait) {
     return recorded(
-        new Call.Query(MachineCalls.of(query), consistency),
-        () -> client.query(query, consistency),
+        new Call.Query(MachineCalls.of(query), consistency, wait.toMillis()),
+        () ->
+            wait.isZero()
+                ? client.query(query, consistency)
+                : client.query(query, consistency, wait),
         Answer.OfQuery::new);
   }
 

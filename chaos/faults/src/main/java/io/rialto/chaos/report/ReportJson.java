@@ -2,6 +2,7 @@ package io.rialto.chaos.report;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.check.CoverageText;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ public final class ReportJson {
     json.put("noQuorumMillis", report.availability().noQuorumMillis());
     json.put("suspiciousOutages", report.availability().suspiciousOutages());
     json.put("elapsedMillis", report.elapsedMillis());
+    json.set("coverage", CoverageText.json(report.coverage()));
     json.put("report", page.toString());
     return json;
   }

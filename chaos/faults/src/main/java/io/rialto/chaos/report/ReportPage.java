@@ -40,6 +40,7 @@ public final class ReportPage {
       violations();
     }
     claims();
+    page.append(new CoverageSection(report.coverage()).table());
     charts();
     outages();
     faults();
@@ -65,13 +66,17 @@ public final class ReportPage {
     page.append("<p class=\"over\">Rialto chaos · ").append(escaped(settings.scenario()));
     page.append(" · seed ").append(settings.seed()).append("</p>\n<h1><span class=\"verdict\">");
     page.append(outcome).append("</span> ").append(escaped(headline())).append("</h1>\n<p>");
-    page.append(escaped(settings.title())).append("</p>\n</header>\n");
+    page.append(escaped(settings.title())).append("</p>\n");
+    page.append(new CoverageSection(report.coverage()).gaps()).append("</header>\n");
   }
 
   private String headline() {
     return switch (report.judgement()) {
       case PASS -> "Nothing was lost, nothing was doubled.";
-      case FAIL -> "A guarantee was violated.";
+      case FAIL ->
+          report.failsOnlyForGaps()
+              ? "Nothing bad was seen, but the coverage has gaps."
+              : "A guarantee was violated.";
       case UNKNOWN -> "Nothing bad was seen, and that is not enough.";
     };
   }
@@ -105,6 +110,10 @@ public final class ReportPage {
         page.append("</pre>");
       }
       page.append("</article>\n");
+    }
+    long more = report.totals().violations() - report.violations().size();
+    if (more > 0) {
+      page.append("<p>And ").append(count(more)).append(" more.</p>\n");
     }
     page.append("</section>\n");
   }

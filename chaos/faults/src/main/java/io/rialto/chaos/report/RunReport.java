@@ -1,6 +1,7 @@
 package io.rialto.chaos.report;
 
 import io.rialto.chaos.audit.Claim;
+import io.rialto.chaos.check.Coverage;
 import io.rialto.chaos.check.Judgement;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,14 @@ import java.util.Map;
  * @param elapsedMillis from the workload's first command until the last fault was healed and all
  *     had recovered
  * @param lacking kinds of faults that this machine does not offer: what to do to have them
+ * @param coverage the outcomes by method, and what the load has not exercised
  */
 public record RunReport(
     Settings settings,
     Judgement judgement,
     long elapsedMillis,
     Totals totals,
+    Coverage coverage,
     List<Claim> claims,
     List<Violation> violations,
     List<Break> faults,
@@ -139,6 +142,11 @@ public record RunReport(
   /** How many elections were seen to be won, also by the node that led before. */
   public int elections() {
     return Math.max(0, leaderTerms.size() - 1);
+  }
+
+  /** Whether it has failed without a violation, because it had to cover everything. */
+  public boolean failsOnlyForGaps() {
+    return judgement == Judgement.FAIL && violations.isEmpty();
   }
 
   /** How many different kinds of faults there were. */

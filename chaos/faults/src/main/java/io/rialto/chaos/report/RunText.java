@@ -1,5 +1,6 @@
 package io.rialto.chaos.report;
 
+import io.rialto.chaos.check.CoverageText;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.report.RunReport.Break;
 import io.rialto.chaos.report.RunReport.Violation;
@@ -33,6 +34,7 @@ public final class RunText {
     StringBuilder text = new StringBuilder(System.lineSeparator());
     text.append(faults(report)).append(System.lineSeparator());
     text.append(LongOutageList.text(report.availability())).append(System.lineSeparator());
+    text.append(CoverageText.table(report.coverage())).append(System.lineSeparator());
     report
         .claims()
         .forEach(
@@ -40,12 +42,18 @@ public final class RunText {
     report.violations().stream()
         .limit(VIOLATIONS_SHOWN)
         .forEach(violation -> text.append(lines(violation)));
-    if (report.violations().size() > VIOLATIONS_SHOWN) {
-      line(text, "    and %,d more: see the report", report.violations().size() - VIOLATIONS_SHOWN);
+    int described = report.violations().size();
+    long more = report.totals().violations() - Math.min(described, VIOLATIONS_SHOWN);
+    if (more > 0) {
+      line(
+          text,
+          "    and %,d more; the report describes %,d of all %,d",
+          more,
+          described,
+          report.totals().violations());
     }
     text.append(System.lineSeparator());
-    text.append(
-        lettering.conclusion(report.judgement() == Judgement.PASS, words(report.judgement())));
+    text.append(lettering.conclusion(report.judgement() == Judgement.PASS, words(report)));
     line(
         text,
         " (%,d operations, %,d %s of %d %s, %.0f s, seed %d)",
@@ -56,14 +64,18 @@ public final class RunText {
         report.kinds() == 1 ? "kind" : "kinds",
         report.elapsedMillis() / 1000.0,
         report.settings().seed());
+    text.append(CoverageText.gaps(report.coverage()));
     line(text, "The report: %s", page);
     return text.toString();
   }
 
-  private static String words(Judgement judgement) {
-    return switch (judgement) {
+  private static String words(RunReport report) {
+    return switch (report.judgement()) {
       case PASS -> "PASS: nothing was lost, nothing was doubled.";
-      case FAIL -> "FAIL: a guarantee was violated.";
+      case FAIL ->
+          report.failsOnlyForGaps()
+              ? "FAIL: nothing bad was seen, but the coverage has gaps."
+              : "FAIL: a guarantee was violated.";
       case UNKNOWN -> "UNKNOWN: nothing bad was seen, and that is not enough.";
     };
   }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param keep whether the nodes' data are kept too
  * @param machine whose model says what is sent and what is right; empty for trading
  * @param quota with one, the run ends as soon as it is met, and {@code seconds} is only its limit
+ * @param requiresCoverage whether a gap in the coverage fails the run
  */
 public record ChaosPlan(
     Scenario scenario,
@@ -25,9 +26,10 @@ public record ChaosPlan(
     Path directory,
     boolean keep,
     Optional<MachineJar> machine,
-    Optional<Quota> quota) {
+    Optional<Quota> quota,
+    boolean requiresCoverage) {
 
-  /** Of a run that ends on the clock. */
+  /** Of a run that only names the gaps in its coverage. */
   public ChaosPlan(
       Scenario scenario,
       int seconds,
@@ -36,8 +38,9 @@ public record ChaosPlan(
       int nodes,
       Path directory,
       boolean keep,
-      Optional<MachineJar> machine) {
-    this(scenario, seconds, seed, cluster, nodes, directory, keep, machine, Optional.empty());
+      Optional<MachineJar> machine,
+      Optional<Quota> quota) {
+    this(scenario, seconds, seed, cluster, nodes, directory, keep, machine, quota, false);
   }
 
   /** Of trading. */
@@ -49,7 +52,16 @@ public record ChaosPlan(
       int nodes,
       Path directory,
       boolean keep) {
-    this(scenario, seconds, seed, cluster, nodes, directory, keep, Optional.empty());
+    this(
+        scenario,
+        seconds,
+        seed,
+        cluster,
+        nodes,
+        directory,
+        keep,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public ChaosPlan {
@@ -107,6 +119,9 @@ public record ChaosPlan(
       command.append(" --nodes ").append(nodes);
     }
     machine.ifPresent(jar -> command.append(" --machine ").append(jar.path()));
+    if (requiresCoverage) {
+      command.append(" --require-coverage");
+    }
     return command.toString();
   }
 }

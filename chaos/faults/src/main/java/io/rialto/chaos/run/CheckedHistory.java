@@ -4,6 +4,7 @@ import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.audit.Discrepancy;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.check.CheckOutcome;
+import io.rialto.chaos.check.Coverage;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.report.RunReport.Violation;
 import java.util.ArrayList;
@@ -27,6 +28,10 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
 
   long duplicated() {
     return outcome.duplicated();
+  }
+
+  Coverage coverage() {
+    return outcome.coverage();
   }
 
   long violationCount() {
@@ -64,6 +69,10 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
                 + ", each compared with the replay",
             Kind.READ,
             Kind.REAL_TIME));
+    long waits = coverage().methods().stream().mapToLong(method -> method.waits().held()).sum();
+    if (waits > 0) {
+      claims.add(claim("no waiting query missed a wake-up", count(waits) + " waits", Kind.WAKE_UP));
+    }
     claims.add(
         claim(
             "the log follows the rules",

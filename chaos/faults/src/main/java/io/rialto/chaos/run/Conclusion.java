@@ -73,6 +73,7 @@ final class Conclusion {
         judgement(claims, violations),
         millis(figures.stopNanos()),
         totals(),
+        checked.coverage(),
         List.copyOf(claims),
         List.copyOf(violations),
         breaks(),
@@ -91,7 +92,12 @@ final class Conclusion {
         checked.judgement() == Judgement.PASS
             && seen.isPresent()
             && claims.stream().allMatch(Claim::holds);
-    return whole ? Judgement.PASS : Judgement.UNKNOWN;
+    if (!whole) {
+      return Judgement.UNKNOWN;
+    }
+    return plan.requiresCoverage()
+        ? checked.outcome().requiringCoverage().judgement()
+        : Judgement.PASS;
   }
 
   private Optional<Claim> replicas() {

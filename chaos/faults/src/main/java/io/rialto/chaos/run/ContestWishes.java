@@ -29,6 +29,10 @@ import java.util.function.BooleanSupplier;
  * reads come on other threads than the workload's.
  */
 final class ContestWishes implements Wishes {
+  /** What a contest adds to the load. */
+  static final List<String> METHODS =
+      List.of("SetRules", "GetRanking", "GetClosing", "CorrectRanking", "ListValues");
+
   private static final String ORGANIZER = "organizer";
   private static final long MINUTE_MILLIS = 60_000;
 

@@ -3,6 +3,7 @@ package io.rialto.chaos.run;
 import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.fault.FaultKind;
 import io.rialto.chaos.fault.Target;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,20 +33,27 @@ final class EnoughWork {
     long kinds = runFaults.stream().map(runFault -> runFault.fault().kind()).distinct().count();
     long kindsMin = Math.min(kindsOffered, quota.kinds());
     long dethroning = runFaults.stream().filter(EnoughWork::dethrones).count();
-    int electionsMin = dethroning > 0 ? 1 : 0;
-    return List.of(
-        enough("enough was asked of it", operations, quota.operations(), "operations"),
-        enough(
-            "enough was broken",
-            runFaults.size(),
-            quota.faults(),
-            runFaults.size() == 1 ? "fault" : "faults"),
-        enough("in enough ways", kinds, kindsMin, kinds == 1 ? "kind of fault" : "kinds of faults"),
-        enough(
-            "leaders lost their place",
-            elections,
-            electionsMin,
-            elections == 1 ? "election" : "elections"));
+    List<Claim> claims =
+        new ArrayList<>(
+            List.of(
+                enough("enough was asked of it", operations, quota.operations(), "operations"),
+                enough(
+                    "enough was broken",
+                    runFaults.size(),
+                    quota.faults(),
+                    runFaults.size() == 1 ? "fault" : "faults"),
+                enough(
+                    "in enough ways",
+                    kinds,
+                    kindsMin,
+                    kinds == 1 ? "kind of fault" : "kinds of faults")));
+    // Where no fault has to end a leader's term, there is nothing to check.
+    if (dethroning > 0) {
+      claims.add(
+          enough(
+              "leaders lost their place", elections, 1, elections == 1 ? "election" : "elections"));
+    }
+    return claims;
   }
 
   private static boolean dethrones(RunFault runFault) {

@@ -93,7 +93,8 @@ final class RecordedLife {
               plan.seed(),
               cluster.allNodes(),
               !plan.scenario().hasHttpPrices(),
-              plan.required().operations()));
+              plan.required().operations(),
+              Wishes.tradingMethods(plan)));
       RunFigures figures = load(history);
       screen.event("reading all balances, hashes and audit logs");
       Optional<FinalLook.Seen> seen = look(history, directory);

@@ -120,6 +120,9 @@ public final class RunLimits {
 
   static final int READS_IN_FLIGHT_MAX = 40;
 
+  /** Of a model's query: as long as a node holds one call. */
+  static final Duration QUERY_WAIT_MAX = Duration.ofSeconds(3);
+
   /** How long a client tries one command before its outcome is unknown, or nothing happened. */
   static final Duration COMMAND_DEADLINE = Duration.ofSeconds(8);
 

@@ -2,6 +2,7 @@ package io.rialto.chaos.run;
 
 import io.rialto.chaos.history.RecordingClient;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.PendingOrder;
 import io.rialto.proto.trading.Reply;
@@ -9,14 +10,29 @@ import io.rialto.proto.trading.Summary;
 import io.rialto.workloads.GeneratorOptions;
 import io.rialto.workloads.WorkloadGenerator;
 import io.rialto.workloads.WorkloadLimits;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The mix of the real workload files, typed calls, and reads of accounts. */
 final class TradingWishes implements Wishes {
+  /** What these users call, and the followers of their feeds. DUMPLOG only ends a workload. */
+  static final List<String> METHODS =
+      Stream.concat(
+              EnumSet.complementOf(
+                      EnumSet.of(
+                          CommandKind.COMMAND_KIND_UNSPECIFIED,
+                          CommandKind.DUMPLOG,
+                          CommandKind.UNRECOGNIZED))
+                  .stream()
+                  .map(CommandKind::name),
+              Stream.of("Summary", "PlaceOrder", "CancelOrder", "MakeTransfer", "ListEvents"))
+          .toList();
+
   private final WorkloadGenerator generator;
   private final Random random;
   private final boolean hasTickers;

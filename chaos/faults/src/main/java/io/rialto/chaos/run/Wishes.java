@@ -4,6 +4,8 @@ import io.rialto.chaos.history.RecordingClient;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.Reply;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,8 +14,20 @@ interface Wishes {
 
   static Wishes of(ChaosPlan plan, Random random) {
     return plan.machine().isPresent()
-        ? new ModelWishes(plan.machine().get().newModel(), random)
+        ? new ModelWishes(plan.machine().get().newModel(), plan.machine().get().contract(), random)
         : new TradingWishes(plan.seed(), random, plan.scenario().hasHttpPrices());
+  }
+
+  /** The methods of trading that a run's users call; none for a custom state machine. */
+  static List<String> tradingMethods(ChaosPlan plan) {
+    List<String> methods = new ArrayList<>();
+    if (plan.machine().isEmpty()) {
+      methods.addAll(TradingWishes.METHODS);
+    }
+    if (plan.hasContest()) {
+      methods.addAll(ContestWishes.METHODS);
+    }
+    return methods;
   }
 
   /** Of any of the users, without a number. */

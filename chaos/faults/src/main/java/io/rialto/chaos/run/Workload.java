@@ -126,6 +126,9 @@ final class Workload implements AutoCloseable {
   /** Throws what went wrong on the workload's thread, if anything did. */
   void check() {
     Throwable broken = failure.get();
+    if (broken instanceof GeneratorException ofModel) {
+      throw ofModel;
+    }
     if (broken != null) {
       throw new IllegalStateException("the workload broke off", broken);
     }
@@ -266,6 +269,7 @@ final class Workload implements AutoCloseable {
       switch (result.kind()) {
         case DONE, REJECTED -> {
           recorder.resolved();
+          wishes.heard(task.command, result.reply());
           recorder.answered(
               result.kind() == CommandResult.Kind.DONE, task.meantNanos, task.sentNanos);
         }

@@ -1,6 +1,7 @@
 package io.rialto.chaos.report;
 
 import io.rialto.chaos.audit.Claim;
+import io.rialto.chaos.check.Coverage;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.report.Availability.Lane;
 import io.rialto.chaos.report.Availability.LongOutage;
@@ -22,6 +23,20 @@ import java.util.stream.IntStream;
 final class Reports {
 
   private static final int SECONDS = 120;
+
+  private static final Coverage COVERAGE =
+      new Coverage(
+          List.of(
+              new Coverage.Method(
+                  "Put",
+                  new Coverage.Outcomes(5_000, 4_160, Map.of("CONFLICT", 831L), 9),
+                  List.of(
+                      new Coverage.Case(
+                          "if_revision != 0",
+                          new Coverage.Outcomes(831, 0, Map.of("CONFLICT", 831L), 0))),
+                  new Coverage.Waits(0, 0, 0))),
+          List.of("Put with if_revision != 0 never succeeded: 0 of 831 calls"),
+          List.of("SplitSymbol"));
 
   private Reports() {}
 
@@ -51,6 +66,7 @@ final class Reports {
         Judgement.UNKNOWN,
         0,
         new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+        new Coverage(List.of(), List.of(), List.of()),
         List.of(),
         List.of(),
         List.of(),
@@ -62,6 +78,11 @@ final class Reports {
 
   private static RunReport report(
       Judgement judgement, List<Claim> claims, List<Violation> violations) {
+    return report(judgement, claims, violations, violations.size());
+  }
+
+  static RunReport report(
+      Judgement judgement, List<Claim> claims, List<Violation> violations, long violationCount) {
     return new RunReport(
         new Settings(
             "everything",
@@ -78,7 +99,8 @@ final class Reports {
             "./rialto chaos --seconds 120 --seed 7"),
         judgement,
         SECONDS * 1000L,
-        new Totals(23_456, 15_000, 8_000, 120, 40, 40, 456, 12, 2, 0, 0, violations.size()),
+        new Totals(23_456, 15_000, 8_000, 120, 40, 40, 456, 12, 2, 0, 0, violationCount),
+        COVERAGE,
         claims,
         violations,
         List.of(

@@ -32,7 +32,9 @@ class EnoughWorkTest {
 
   @Test
   void withoutAFaultThatEndsALeadersTimeNoChangeIsAskedFor() {
-    assertThat(failing(5_000, List.of(), 0)).doesNotContain("leaders lost their place");
+    assertThat(EnoughWork.claims(QUOTA, KINDS, 5_000, List.of(), 0))
+        .extracting(Claim::claim)
+        .doesNotContain("leaders lost their place");
   }
 
   @Test
@@ -42,8 +44,7 @@ class EnoughWorkTest {
         .containsExactly(
             "the run had enough operations",
             "the run had enough faults",
-            "the run had enough kinds of faults",
-            "the run had enough elections");
+            "the run had enough kinds of faults");
   }
 
   private static List<String> failing(long operations, List<RunFault> runFaults, int changes) {

@@ -1,6 +1,9 @@
 package io.rialto.machine.plugin;
 
+import com.google.protobuf.Message;
+import io.rialto.machine.Context;
 import io.rialto.machine.Model;
+import io.rialto.machine.RowReader;
 import io.rialto.machine.Service;
 import io.rialto.machine.ServiceV2;
 import java.io.EOFException;
@@ -157,6 +160,19 @@ public final class MachineJar {
 
   public Contract contract() {
     return contract;
+  }
+
+  /** Whether the service implements {@link ServiceV2#awaits}, without which no query waits. */
+  public boolean canWait() {
+    try {
+      return service instanceof ServiceV2
+          && ContextLoader.classOf(service)
+                  .getMethod("awaits", Message.class, Context.class, RowReader.class)
+                  .getDeclaringClass()
+              != ServiceV2.class;
+    } catch (NoSuchMethodException impossible) {
+      throw new IllegalStateException("a ServiceV2 has this method", impossible);
+    }
   }
 
   /** One that has executed nothing; throws {@link IllegalArgumentException} if the jar has none. */

@@ -11,6 +11,7 @@ import io.rialto.chaos.report.RunReport;
 import io.rialto.chaos.report.RunText;
 import io.rialto.chaos.run.ChaosPlan;
 import io.rialto.chaos.run.ChaosRun;
+import io.rialto.chaos.run.GeneratorException;
 import io.rialto.chaos.run.Scenario;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.MachineChoice;
@@ -27,6 +28,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -52,7 +54,8 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:pass: every guarantee held, and the run did enough to show it",
-      "1:fail: a guarantee was violated; or the verdict is unknown, which is not a pass",
+      "1:fail: a guarantee was violated, or --require-coverage found a gap; or the verdict is"
+          + " unknown, which is not a pass",
       "2:invalid options",
       "3:the run could not be completed; there is no verdict"
     })
@@ -114,6 +117,11 @@ public final class ChaosVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Option(
+      names = "--require-coverage",
+      description = "Fail if a method, a field of its request or a wait was not exercised.")
+  private boolean requiresCoverage;
+
   @Option(names = "--keep", description = "Also keep the nodes' data.")
   private boolean keep;
 
@@ -138,6 +146,10 @@ public final class ChaosVerb implements Callable<Integer> {
       }
     } catch (IOException e) {
       spec.commandLine().getErr().println("chaos: " + Reason.of(e));
+      return ExitCodes.NO_VERDICT;
+    } catch (GeneratorException e) {
+      spec.commandLine().getErr().println("chaos: " + e.getMessage());
+      e.getCause().printStackTrace(spec.commandLine().getErr());
       return ExitCodes.NO_VERDICT;
     }
   }
@@ -179,7 +191,9 @@ public final class ChaosVerb implements Callable<Integer> {
         nodes,
         folder,
         keep,
-        machine.jar());
+        machine.jar(),
+        Optional.empty(),
+        requiresCoverage);
   }
 
   private ClusterKind clusterKind() {

@@ -1,6 +1,5 @@
 package io.rialto.node.ingress.reads;
 
-import io.rialto.proto.trading.ResultCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
@@ -11,6 +10,7 @@ import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,0 +1,45 @@
+package io.rialto.chaos.check;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a history has exercised, method by method. A check says nothing about a rule that no call
+ * has reached.
+ *
+ * @param methods those that were called or should have been, in the order of their schema
+ * @param gaps what was not exercised, in words
+ * @param notInLoad trading's methods that this load leaves out, and which are therefore no gaps
+ */
+public record Coverage(List<Method> methods, List<String> gaps, List<String> notInLoad) {
+
+  /**
+   * The calls of one method.
+   *
+   * @param cases those of them that set a field, unless all did
+   */
+  public record Method(String name, Outcomes outcomes, List<Case> cases, Waits waits) {}
+
+  /**
+   * The calls whose request meets a condition.
+   *
+   * @param condition such as {@code ttl_millis != 0}
+   */
+  public record Case(String condition, Outcomes outcomes) {}
+
+  /**
+   * How calls ended.
+   *
+   * @param rejected by reason, or by result code where there is none; the most frequent first
+   * @param noResult calls that had to be retried, or whose client never learned the outcome
+   */
+  public record Outcomes(long calls, long succeeded, Map<String, Long> rejected, long noResult) {}
+
+  /**
+   * The queries that were willing to wait for a change.
+   *
+   * @param held of these, those that a node made wait
+   * @param woken of these, those whose wait a change has ended
+   */
+  public record Waits(long asked, long held, long woken) {}
+}
