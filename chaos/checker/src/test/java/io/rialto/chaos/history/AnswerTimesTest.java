@@ -31,6 +31,18 @@ class AnswerTimesTest {
     assertThat(longestGap()).isZero();
   }
 
+  @Test
+  void longGapsIncludeOneThatLastsToTheEndButNotTheClientsStart() {
+    long[] answers = {millis(3_000), millis(4_999), millis(6_999), millis(7_000), millis(20_000)};
+
+    assertThat(new AnswerTimes(answers).gaps(2_000, 0, millis(10_000)))
+        .containsExactly(
+            new AnswerTimes.Gap(millis(4_999), millis(6_999)),
+            new AnswerTimes.Gap(millis(7_000), millis(10_000)));
+    assertThat(new AnswerTimes(new long[0]).gaps(2_000, 0, millis(10_000)))
+        .containsExactly(new AnswerTimes.Gap(0, millis(10_000)));
+  }
+
   private static long longestGap(long... answeredMillis) {
     long[] nanos = LongStream.of(answeredMillis).map(AnswerTimesTest::millis).toArray();
     return new AnswerTimes(nanos).longestGapMillis(FROM, TO);

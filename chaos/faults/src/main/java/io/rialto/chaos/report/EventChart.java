@@ -2,21 +2,17 @@ package io.rialto.chaos.report;
 
 import io.rialto.chaos.chart.Svg;
 import io.rialto.chaos.report.RunReport.Break;
-import io.rialto.chaos.report.RunReport.LeaderTerm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who led when, and what was broken when: a row for each. */
+/** What was broken when. */
 final class EventChart {
 
   private static final double ROW = 24;
   private static final double BAR = 15;
   private static final double TOP = 6;
-
-  /** A bar as wide as this has room for a term. */
-  private static final double WIDTH_WITH_TERM = 26;
 
   private final RunReport report;
   private final TimeAxis axis;
@@ -24,32 +20,6 @@ final class EventChart {
   EventChart(RunReport report, TimeAxis axis) {
     this.report = report;
     this.axis = axis;
-  }
-
-  /** A row for each node, with bars where it led, marked with the term. */
-  String leaders() {
-    List<String> nodes =
-        report.leaderTerms().stream().map(LeaderTerm::node).distinct().sorted().toList();
-    Svg svg = frame(nodes.size(), "Who led, and in which term");
-    for (LeaderTerm leaderTerm : report.leaderTerms()) {
-      int row = nodes.indexOf(leaderTerm.node());
-      double x = axis.x(leaderTerm.fromMillis());
-      double width = axis.width(leaderTerm.fromMillis(), leaderTerm.toMillis());
-      String tip =
-          leaderTerm.node()
-              + " led in term "
-              + leaderTerm.term()
-              + " for "
-              + LoadChart.duration((double) (leaderTerm.toMillis() - leaderTerm.fromMillis()));
-      svg.box(x, y(row), width, BAR, "leader node" + row % 5, tip);
-      if (width >= WIDTH_WITH_TERM) {
-        svg.label(x + 5, y(row) + 11.5, "start", "term", Long.toString(leaderTerm.term()));
-      }
-    }
-    for (String node : nodes) {
-      rowName(svg, nodes.indexOf(node), node);
-    }
-    return finished(svg, nodes.size());
   }
 
   /** A row for each kind of fault: solid while broken, faint until all was whole again. */

@@ -87,7 +87,12 @@ public final class ReportPage {
     page.append("<section class=\"tiles\">\n");
     tile(count(totals.operations()), "operations judged");
     tile(count(report.faults().size()), "faults of " + report.kinds() + " kinds");
-    tile(count(totals.leaderChanges()), "changes of leader");
+    tile(
+        count(totals.leaderChanges()),
+        (totals.leaderChanges() == 1 ? "change" : "changes")
+            + " of leader in "
+            + count(report.elections())
+            + (report.elections() == 1 ? " election" : " elections"));
     tile(count(totals.lost()), "acknowledged and lost");
     tile(count(totals.duplicated()), "applied twice");
     tile(LoadChart.duration(outages.p50Millis()), "without an answer: median of the faults");
@@ -145,7 +150,10 @@ public final class ReportPage {
         "<i class=\"key p50\"></i>p50 <i class=\"key p99\"></i>p99"
             + " <i class=\"key max\"></i>longest",
         load.latency());
-    chart("Leader", "each bar a leader's time, with its term", events.leaders());
+    chart(
+        "Nodes",
+        "each node's role and term, and below them the faults that hit it",
+        new LaneChart(report, axis).svg());
     chart(
         "Faults",
         "<i class=\"key fault\"></i>fault active <i class=\"key recovering\"></i>recovering",
@@ -161,6 +169,7 @@ public final class ReportPage {
   private void outages() {
     Outages outages = report.outages();
     section("Unavailability");
+    page.append(LongOutageList.html(report));
     page.append("<p>The longest time between two answers around each fault.");
     page.append(" p50: ").append(LoadChart.duration((double) outages.p50Millis()));
     page.append(", p90: ").append(LoadChart.duration((double) outages.p90Millis()));

@@ -60,11 +60,16 @@ final class Reports {
 
   /** Nothing was answered, nothing broken, nobody led. */
   static RunReport empty() {
+    return lasting(0, List.of(), List.of());
+  }
+
+  /** Nothing is known but its lanes and outages. */
+  static RunReport lasting(long millis, List<Lane> lanes, List<LongOutage> outages) {
     RunReport full = passed();
     return new RunReport(
         full.settings(),
         Judgement.UNKNOWN,
-        0,
+        millis,
         new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
         new Coverage(List.of(), List.of(), List.of()),
         List.of(),
@@ -72,7 +77,7 @@ final class Reports {
         List.of(),
         List.of(),
         List.of(),
-        new Availability(List.of(), List.of(), List.of(), List.of()),
+        new Availability(lanes, List.of(), List.of(), outages),
         Map.of());
   }
 
