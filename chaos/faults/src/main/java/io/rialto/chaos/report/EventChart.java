@@ -33,23 +33,23 @@ final class EventChart {
     for (Map.Entry<String, List<Break>> kind : rows.entrySet()) {
       rowName(svg, row, kind.getKey());
       for (Break fault : kind.getValue()) {
-        double healed = axis.x(fault.healedMillis());
+        double lifted = axis.x(fault.liftedMillis());
         svg.box(
-            healed,
+            lifted,
             y(row),
-            axis.width(fault.healedMillis(), fault.recoveredMillis()),
+            axis.width(fault.liftedMillis(), fault.recoveredMillis()),
             BAR,
             "recovering",
-            "recovering for " + LoadChart.duration(fault.recoveredMillis() - fault.healedMillis()));
+            "recovering for " + LoadChart.duration(fault.recoveredMillis() - fault.liftedMillis()));
         svg.box(
             axis.x(fault.fromMillis()),
             y(row),
-            axis.width(fault.fromMillis(), fault.healedMillis()),
+            axis.width(fault.fromMillis(), fault.liftedMillis()),
             BAR,
             "fault",
             fault.sentence()
                 + ", for "
-                + LoadChart.duration(fault.healedMillis() - fault.fromMillis()));
+                + LoadChart.duration(fault.liftedMillis() - fault.fromMillis()));
       }
       row++;
     }

@@ -25,7 +25,7 @@ final class LaneChart {
   private static final double GAP = 5;
   private static final double LETTER_WIDTH = 6.2;
   private static final double KEY_WIDTH = 20;
-  private static final double KEY_ROW = 20;
+  private static final double KEY_ROW = 21;
 
   private final RunReport report;
   private final Availability availability;
@@ -47,7 +47,7 @@ final class LaneChart {
     Svg svg =
         new Svg(
             TimeAxis.WIDTH,
-            bottom + 28 + KEY_ROW,
+            bottom + 28 + 2 * KEY_ROW,
             "Each node's role, term and faults, the times without a quorum, and long outages");
     axis.grid(svg, 0, bottom);
     quorumLosses(svg, lanesBottom);
@@ -75,7 +75,7 @@ final class LaneChart {
     List<List<Break>> rows = new ArrayList<>();
     for (Break fault : report.faults()) {
       if (fault.members().contains(lane.node())
-          && axis.shows(fault.fromMillis(), fault.healedMillis())) {
+          && axis.shows(fault.fromMillis(), fault.liftedMillis())) {
         int free = 0;
         while (free < rows.size() && end(rows.get(free)) > fault.fromMillis()) {
           free++;
@@ -90,7 +90,7 @@ final class LaneChart {
   }
 
   private static long end(List<Break> row) {
-    return row.get(row.size() - 1).healedMillis();
+    return row.get(row.size() - 1).liftedMillis();
   }
 
   private static void name(Svg svg, double top, double height, String name) {
@@ -144,9 +144,9 @@ final class LaneChart {
     for (List<Break> row : rows) {
       for (Break fault : row) {
         double x = axis.x(fault.fromMillis());
-        double width = axis.width(fault.fromMillis(), fault.healedMillis());
+        double width = axis.width(fault.fromMillis(), fault.liftedMillis());
         String tip =
-            fault.kind() + ": " + fault.sentence() + when(fault.fromMillis(), fault.healedMillis());
+            fault.kind() + ": " + fault.sentence() + when(fault.fromMillis(), fault.liftedMillis());
         svg.box(x, y, width, FAULT_BAR, "hit", tip);
       }
       for (int i = 0; i < row.size(); i++) {
@@ -200,13 +200,21 @@ final class LaneChart {
       shape(svg, state, x, y, KEY_WIDTH, "");
       x = keyWords(svg, x, y, words(state));
     }
-    svg.box(x, y + 2, KEY_WIDTH, FAULT_BAR, "hit", "");
-    keyWords(svg, x, y, "fault");
+    double below = y + KEY_ROW;
+    svg.box(0, below + 2, KEY_WIDTH, FAULT_BAR, "hit", "");
+    x = keyWords(svg, 0, below, "fault");
+    svg.box(x, below, KEY_WIDTH, BAR, "no-quorum", "");
+    x = keyWords(svg, x, below, "no quorum possible");
+    svg.box(x, below, KEY_WIDTH, BAR, "expected", "");
+    x = keyWords(svg, x, below, "expected outage");
+    svg.label(x + 6, below + 13, "end", "alarm", "!");
+    svg.box(x + 8, below, KEY_WIDTH, BAR, "suspicious", "");
+    keyWords(svg, x + 8, below, "suspicious outage");
   }
 
   private static double keyWords(Svg svg, double x, double y, String words) {
     svg.label(x + KEY_WIDTH + 4, y + 12, "start", "tick", words);
-    return x + KEY_WIDTH + 12 + words.length() * LETTER_WIDTH;
+    return x + KEY_WIDTH + 16 + words.length() * LETTER_WIDTH;
   }
 
   /** Writes the first of the choices that fits, if any does. */

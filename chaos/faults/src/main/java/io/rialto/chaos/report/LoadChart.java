@@ -77,7 +77,7 @@ final class LoadChart {
     Svg svg = new Svg(TimeAxis.WIDTH, bottom() + 24, label);
     for (Break fault : report.faults()) {
       double x = axis.x(fault.fromMillis());
-      double width = axis.width(fault.fromMillis(), fault.healedMillis());
+      double width = axis.width(fault.fromMillis(), fault.liftedMillis());
       svg.box(x, TOP, width, HEIGHT, "band", fault.phrase() + ": " + fault.sentence());
     }
     axis.grid(svg, TOP, bottom());

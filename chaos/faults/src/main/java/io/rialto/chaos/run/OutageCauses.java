@@ -102,9 +102,11 @@ final class OutageCauses {
     long coveredUntil = fromMillis;
     long unexplained = 0;
     for (Cause cause : causes) {
-      if (cause.fromMillis() < toMillis && cause.toMillis() + TOLERANCE_MILLIS >= fromMillis) {
+      boolean isPart =
+          cause.fromMillis() < toMillis && cause.toMillis() + TOLERANCE_MILLIS >= fromMillis;
+      if (isPart && cause.toMillis() + ELECTION_MILLIS > coveredUntil) {
         unexplained += Math.max(0, cause.fromMillis() - coveredUntil);
-        coveredUntil = Math.max(coveredUntil, cause.toMillis() + ELECTION_MILLIS);
+        coveredUntil = cause.toMillis() + ELECTION_MILLIS;
         words.add(cause.words());
       }
     }

@@ -26,14 +26,16 @@ class LaneChartTest {
     assertThat(n1).contains(">leader, term 2<", ">no answer<", ">leader-alone<");
     assertThat(n1).doesNotContain(">kill<");
     assertThat(n2).contains(">down<", ">vote floor, term 2<", ">kill<");
-    assertThat(svg).contains("no quorum: n1 leader-alone, n2 kill; at 90 s for 1.5 s", ">!<");
+    assertThat(svg).contains("no quorum: n1 leader-alone, n2 kill; at 90 s for 1.5 s");
+    assertThat(svg).as("a fault ends when it is lifted").contains("all others; at 90 s for 8 s");
+    assertThat(svg.split(">!<", -1)).as("one in the key, and one outage").hasSize(3);
   }
 
   @Test
   void aCloseUpHasOnlyItsOwnTime() {
     assertThat(new LaneChart(report, new TimeAxis(75_000, 107_000)).svg())
         .contains(">leader-alone<", ">75 s<", ">105 s<", "expected: no quorum")
-        .doesNotContain(">kill<", ">down<", ">70 s<", "suspicious");
+        .doesNotContain(">kill<", ">down<", ">70 s<", "suspicious:");
   }
 
   @Test
