@@ -191,7 +191,7 @@ public final class ReportPage {
       page.append("<tr><td class=\"n\">").append(LoadChart.duration(fault.fromMillis()));
       page.append("</td><td><code>").append(escaped(fault.kind())).append("</code></td><td>");
       page.append(escaped(fault.sentence()));
-      number(fault.healedMillis() - fault.fromMillis());
+      number(fault.liftedMillis() - fault.fromMillis());
       number(fault.recoveredMillis() - fault.fromMillis());
       number(fault.unavailableMillis());
       page.append("</td></tr>\n");

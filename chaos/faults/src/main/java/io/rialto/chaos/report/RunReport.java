@@ -94,6 +94,7 @@ public record RunReport(
    * @param kind its name, and {@code phrase} the same for people
    * @param members whom it struck
    * @param sentence what was done
+   * @param liftedMillis when the run began to undo it
    * @param healedMillis when it was mended
    * @param recoveredMillis when the cluster was found whole again
    * @param unavailableMillis the longest time without an answer around it
@@ -105,6 +106,7 @@ public record RunReport(
       List<String> members,
       String sentence,
       long fromMillis,
+      long liftedMillis,
       long healedMillis,
       long recoveredMillis,
       long unavailableMillis) {}

@@ -172,6 +172,7 @@ final class Conclusion {
               fault.members(),
               fault.sentence(),
               millis(runFault.fromNanos()),
+              millis(runFault.healingNanos()),
               millis(runFault.healedNanos()),
               millis(recovered),
               answers.longestGapMillis(runFault.fromNanos(), runFault.healedNanos())));

@@ -118,6 +118,7 @@ final class Reports {
                 List.of("n1"),
                 "n1 (the leader) is cut off from all others",
                 90_000,
+                98_000,
                 99_000,
                 101_500,
                 2_100)),
@@ -160,6 +161,7 @@ final class Reports {
         List.of("n2"),
         "n2 (the leader) is killed (SIGKILL)",
         from,
+        healed - 1_000,
         healed,
         healed + 2_500,
         unavailable);
