@@ -843,7 +843,8 @@ components:
           properties:
             logIndex: {$ref: "#/components/schemas/Count"}
             next: {$ref: "#/components/schemas/CountOrNull"}
-            limited: {type: boolean, description: The user's tier hides older events.}
+            limited: {type: boolean, description: "The user's tier hides older events, or the retention period has deleted them."}
+            deletedUpToLogIndex: {type: integer, format: int64, description: "On the last page, if the retention period has deleted older events."}
             events:
               type: array
               items:

@@ -9,6 +9,8 @@ import io.rialto.proto.archive.ArchivedObject;
 import io.rialto.proto.archive.EarlierStore;
 import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.Restore;
+import io.rialto.proto.archive.RetentionSetting;
+import io.rialto.proto.archive.RetentionStatus;
 import io.rialto.proto.shape.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +45,9 @@ final class ArchiveText {
                 status.getSegments(),
                 status.getSegments() == 1 ? "" : "s",
                 status.getStoredBytes()));
+    if (status.hasRetention()) {
+      addRetention(status.getRetention(), lines);
+    }
     addMove(status, lines);
     addLosses(status, lines);
     if (status.getUnconfirmedCount() > 0) {
@@ -66,6 +71,43 @@ final class ArchiveText {
                       + " segments are ready"));
     }
     return lines;
+  }
+
+  private static void addRetention(RetentionStatus status, List<String> lines) {
+    lines.add("retention is " + text(status.getSetting()));
+    lines.add(
+        status.getDeletedLogIndex() == 0
+            ? "nothing is deleted yet"
+            : "deleted up to log index "
+                + status.getDeletedLogIndex()
+                + " ("
+                + Moments.dateTime(status.getDeletedTimeMillis())
+                + ") by the retention of "
+                + text(status.getDeletedBy()));
+  }
+
+  private static String text(RetentionSetting setting) {
+    long millis = setting.getPeriodMillis();
+    return (millis == 0 ? "off" : DurationText.of(Duration.ofMillis(millis)))
+        + ", set "
+        + Moments.dateTime(setting.getTimeMillis())
+        + (setting.getActor().isEmpty() ? "" : " by " + setting.getActor());
+  }
+
+  private static ObjectNode json(RetentionStatus status) {
+    ObjectNode json =
+        json(status.getSetting())
+            .put("deletedLogIndex", status.getDeletedLogIndex())
+            .put("deletedTimeMillis", status.getDeletedTimeMillis());
+    return json.set("deletedBy", status.hasDeletedBy() ? json(status.getDeletedBy()) : null);
+  }
+
+  private static ObjectNode json(RetentionSetting setting) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("periodMillis", setting.getPeriodMillis())
+        .put("setBy", setting.getActor().isEmpty() ? null : setting.getActor())
+        .put("setTimeMillis", setting.getTimeMillis());
   }
 
   private static void addMove(ArchiveStatus status, List<String> lines) {
@@ -163,6 +205,6 @@ final class ArchiveText {
           .put("ready", restore.getReady())
           .put("total", restore.getTotal());
     }
-    return json;
+    return json.set("retention", status.hasRetention() ? json(status.getRetention()) : null);
   }
 }

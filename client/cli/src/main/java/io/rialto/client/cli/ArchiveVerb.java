@@ -25,14 +25,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "archive",
     mixinStandardHelpOptions = true,
-    description = "Moves old audit events from the nodes' disks to a folder or an S3 bucket.",
+    description =
+        "Moves old audit events from the nodes' disks to a folder or an S3 bucket, or deletes them.",
     subcommands = {
       ArchiveVerb.SetPolicy.class,
       ArchiveVerb.Status.class,
       ArchiveVerb.Verify.class,
       ArchiveVerb.ListObjects.class,
       ArchiveVerb.DeclareLost.class,
-      ArchiveVerb.Off.class
+      ArchiveVerb.Off.class,
+      RetentionVerb.class
     })
 final class ArchiveVerb implements Runnable {
   @Spec private CommandSpec spec;
@@ -40,7 +42,8 @@ final class ArchiveVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing subcommand: set, status, verify, list, declare-lost or off");
+        spec.commandLine(),
+        "missing subcommand: set, status, verify, list, declare-lost, off or retention");
   }
 
   @Command(
@@ -118,7 +121,7 @@ final class ArchiveVerb implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description =
-          "Shows the policy, how far archiving has come, and what holds it up. Exits with 1 if a segment is missing and not declared lost.")
+          "Shows the policy or the retention period, how far archiving has come, and what holds it up. Exits with 1 if a segment is missing and not declared lost.")
   static final class Status extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print the status as one JSON object.")
     private boolean json;

@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,11 @@ public interface CsvExport {
   /** What to ask next; empty once the file is complete. */
   Optional<Message> nextQuery();
 
-  /** Takes the successful reply to that query, and returns its lines, which may be none. */
+  /** Whether the export can go on after this reply to that query. */
+  default boolean accepts(QueryReply reply) {
+    return reply.getCode() == ResultCode.OK;
+  }
+
+  /** Takes a reply that it accepts, and returns its lines, which may be none. */
   String rows(QueryReply reply) throws InvalidProtocolBufferException;
 }

@@ -8,6 +8,7 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Sends DUMPLOG and writes the audit log up to that command to FILE as XML. A"
           + " regular file appears only when it is complete; a device or pipe is written"
-          + " directly. Exits with 1 if the archive has lost events of the range.",
-      "With --json, prints one object: file, user, logIndex, bytes, and the command's"
+          + " directly. Exits with 1 if events of the range are lost from the archive, or deleted by the retention period.",
+      "With --json, prints one object: file, user, logIndex, bytes, deletedUpToLogIndex, and the command's"
           + " reply (null with --up-to)."
     })
 final class DumplogVerb implements Callable<Integer> {
@@ -67,6 +68,12 @@ final class DumplogVerb implements Callable<Integer> {
       names = "--limited-history",
       description = "Leave out what is older than your tier allows, instead of being refused.")
   private boolean limitedHistory;
+
+  @Option(
+      names = "--retained",
+      description =
+          "Leave out what the retention period has deleted, instead of being refused. A comment in the file says so.")
+  private boolean retained;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
   private boolean json;
@@ -152,22 +159,28 @@ final class DumplogVerb implements Callable<Integer> {
             .setFromLogIndex(from == null ? 0 : from)
             .setUpToLogIndex(index)
             .setAcceptsLimitedHistory(limitedHistory)
+            .setAcceptsDeletedHistory(retained)
             .build();
-    long[] limitedBefore = {0};
-    long logIndex =
-        client.dumpLog(dump, header -> limitedBefore[0] = header.getLimitedBeforeLogIndex(), out);
+    DumpLogChunk[] header = {DumpLogChunk.getDefaultInstance()};
+    long logIndex = client.dumpLog(dump, first -> header[0] = first, out);
     if (from != null && from > logIndex) {
       console.complain("dumplog: --from " + from + " is beyond the log, which ends at " + logIndex);
       return ExitCodes.USAGE;
     }
     out.complete();
-    if (limitedBefore[0] > 0) {
+    if (header[0].getLimitedBeforeLogIndex() > 0) {
       console.complain(
           "dumplog: older history exists, before log index "
-              + limitedBefore[0]
+              + header[0].getLimitedBeforeLogIndex()
               + ": your tier does not show it");
     }
-    printDone(command, requestId, result, logIndex, out.bytes(), console);
+    long deletedUpTo = header[0].getDeletedUpToLogIndex();
+    if (deletedUpTo > 0) {
+      console.complain(
+          "dumplog: incomplete: the retention period has deleted the events up to log index "
+              + deletedUpTo);
+    }
+    printDone(command, requestId, result, logIndex, deletedUpTo, out.bytes(), console);
     return ExitCodes.DONE;
   }
 
@@ -190,6 +203,7 @@ final class DumplogVerb implements Callable<Integer> {
       String requestId,
       CommandResult result,
       long logIndex,
+      long deletedUpTo,
       long bytes,
       Console console) {
     if (json) {
@@ -199,7 +213,8 @@ final class DumplogVerb implements Callable<Integer> {
               .put("file", file)
               .put("user", user.isEmpty() ? null : user)
               .put("logIndex", logIndex)
-              .put("bytes", bytes);
+              .put("bytes", bytes)
+              .put("deletedUpToLogIndex", deletedUpTo);
       object.set(
           "reply", result == null ? object.nullNode() : ReplyJson.of(command, requestId, result));
       console.printJson(object);

@@ -23,7 +23,7 @@ abstract class ExportVerb extends CallVerb {
         query.isPresent();
         query = export.nextQuery()) {
       QueryReply reply = client.query(query.get(), Consistency.STRICT).join();
-      if (reply.getCode() != ResultCode.OK) {
+      if (!export.accepts(reply)) {
         return abort(reply, header.isEmpty());
       }
       if (!write(header + rows(export, reply))) {

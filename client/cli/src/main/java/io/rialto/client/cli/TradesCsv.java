@@ -61,6 +61,18 @@ public final class TradesCsv implements CsvExport {
     return hasMoreUsers ? Optional.of(accounts.build()) : Optional.empty();
   }
 
+  /** What the retention period has deleted never comes back, so a row names the gap. */
+  @Override
+  public boolean accepts(QueryReply reply) {
+    try {
+      return CsvExport.super.accepts(reply)
+          || (reply.getReason().equals("EVENTS_LOST")
+              && EventPage.parseFrom(reply.getBody()).getDeletedUpToLogIndex() != 0);
+    } catch (InvalidProtocolBufferException malformed) {
+      return false;
+    }
+  }
+
   @Override
   public String rows(QueryReply reply) throws InvalidProtocolBufferException {
     return users.isEmpty()
@@ -76,19 +88,32 @@ public final class TradesCsv implements CsvExport {
     users.addAll(page.getUsersList());
     accounts.setAfter(page.getNext());
     hasMoreUsers = !page.getNext().isEmpty();
-    return isFirst && page.getFeedAfterLogIndex() != 0 ? omission(page.getFeedAfterLogIndex()) : "";
+    return isFirst && page.getFeedAfterLogIndex() != 0
+        ? omission(
+            "",
+            "trades from before the upgrade to storage format 7 are only in dumplog",
+            page.getFeedAfterLogIndex())
+        : "";
   }
 
-  private static String omission(long logIndex) {
+  private static String omission(String user, String cause, long logIndex) {
     return Csv.row(
         COLUMNS,
         ResourceJson.object()
+            .put("user", user.isEmpty() ? "" : Csv.text(user))
             .put("type", "omitted")
-            .put("cause", "trades from before the upgrade to storage format 7 are only in dumplog")
+            .put("cause", cause)
             .put("logIndex", logIndex));
   }
 
   private String takeEvents(EventPage page) {
+    if (page.getDeletedUpToLogIndex() != 0) {
+      events.setAfter(page.getCursor());
+      return omission(
+          users.element(),
+          "the retention period has deleted older trades",
+          page.getDeletedUpToLogIndex());
+    }
     List<Event> included =
         page.getEventsList().stream().filter(event -> event.getLogIndex() <= upToLogIndex).toList();
     if (page.getMore() && included.size() == page.getEventsCount()) {

@@ -367,6 +367,22 @@ class ContestVerbsTest {
   }
 
   @Test
+  void expiredTradesAreNamedInARowAndTheExportGoesOn() {
+    answerUsers(9, HoldingPage.newBuilder().addUsers("ann"));
+    node.reject("EVENTS_LOST", EventPage.newBuilder().setCursor("c").setDeletedUpToLogIndex(5));
+    EventPage.Builder rest = EventPage.newBuilder();
+    rest.addEventsBuilder().setUser("ann").setLogIndex(6).setSharesChange(1);
+    node.answer(rest);
+
+    CommandLineRun run = run("orders export");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out())
+        .hasLineCount(3)
+        .containsSubsequence("\"ann\",,omitted,", ",5\r\n", ",buy,");
+  }
+
+  @Test
   void aGapInTheFeedIsInTheFileAndTheExitCode() {
     answerUsers(9, HoldingPage.newBuilder().addUsers("ann"));
     node.reject("EVENTS_LOST", EventPage.newBuilder().setCursor("c"));

@@ -57,6 +57,24 @@ class DumplogVerbTest {
   }
 
   @Test
+  void aDumpOfWhatIsRetainedSaysWhatItLacks() {
+    node.deletedUpTo = 5;
+    CommandLineRun run = run("--retained", "--json");
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out()).contains("\"deletedUpToLogIndex\":5");
+    assertThat(run.error()).contains("incomplete", "log index 5");
+  }
+
+  @Test
+  void aScriptSetsNoRetentionPeriodWithoutTheFlag() {
+    CommandLineRun run =
+        CommandLineRun.of("archive", "retention", "30d", "--endpoints", node.endpoint());
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(run.error())
+        .contains("older than 30d", "access log", "event feeds", "trades", "--yes");
+  }
+
+  @Test
   void aDumpOfThePastSendsNoCommand() throws IOException {
     CommandLineRun run = run("--up-to", "17");
     assertThat(run.exitCode()).isZero();

@@ -199,6 +199,13 @@ class GatewayTest {
   }
 
   @Test
+  void expiredHistoryIsLabelled() {
+    node.deletedUpTo = 5;
+
+    assertThat(history("").body()).contains("\"limited\":true", "\"deletedUpToLogIndex\":5");
+  }
+
+  @Test
   void lostHistoryIsToldFromAnOutage() {
     node.dumpBreaks = true;
     node.breakStatus = Status.DATA_LOSS;

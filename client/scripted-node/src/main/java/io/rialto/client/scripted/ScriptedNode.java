@@ -114,6 +114,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   public volatile boolean dumpBreaks;
 
+  /** What a dump that accepts deleted history is told that it lacks. */
+  public volatile long deletedUpTo;
+
   /** Answers queries, possibly later. */
   public volatile Function<QueryRequest, CompletableFuture<QueryReply>> queries =
       query -> CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asException());
@@ -432,7 +435,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
         return;
       }
       long upTo = request.getUpToLogIndex() == 0 ? 42 : request.getUpToLogIndex();
-      response.onNext(DumpLogChunk.newBuilder().setUpToLogIndex(upTo).build());
+      long deleted = request.getAcceptsDeletedHistory() ? deletedUpTo : 0;
+      response.onNext(
+          DumpLogChunk.newBuilder().setUpToLogIndex(upTo).setDeletedUpToLogIndex(deleted).build());
       for (String chunk : dump) {
         response.onNext(DumpLogChunk.newBuilder().setXml(ByteString.copyFromUtf8(chunk)).build());
       }

@@ -56,6 +56,7 @@ public final class AccessClient implements AutoCloseable {
           AccessGrpc.getSetTierMethod(),
           ArchiveGrpc.getSetArchiveMethod(),
           ArchiveGrpc.getDeclareLostMethod(),
+          ArchiveGrpc.getSetRetentionMethod(),
           ApiKeysGrpc.getListKeysMethod(),
           InvitationsGrpc.getListInvitationsMethod(),
           InvitationsGrpc.getRevokeInvitationMethod(),

@@ -92,7 +92,8 @@ public final class Archive implements AutoCloseable {
   }
 
   private void startOnceUsed() {
-    if (!isUsed && !state().stores().isEmpty()) {
+    ArchiveState state = state();
+    if (!isUsed && (!state.stores().isEmpty() || state.deletedUpTo() > 0)) {
       isUsed = true;
       looks().forEach(look -> repeat(look, Limits.ARCHIVE_LOOK_MILLIS));
       repeat(restorer::look, 4L * Limits.ARCHIVE_LOOK_MILLIS);
@@ -102,10 +103,20 @@ public final class Archive implements AutoCloseable {
   /** The background work. Each part has a thread, because a call to the store can hang. */
   List<Runnable> looks() {
     return List.of(
-        onceCaughtUp(archiver::look),
+        withAStore(archiver::look),
         onceCaughtUp(pruner::look),
-        onceCaughtUp(scrubber::look),
-        onceCaughtUp(this::reportFault));
+        withAStore(scrubber::look),
+        withAStore(this::reportFault));
+  }
+
+  /** Once a retention period has deleted events, a store that was named earlier is of no use. */
+  private Runnable withAStore(Consumer<ArchiveState> look) {
+    return onceCaughtUp(
+        state -> {
+          if (!state.stores().isEmpty() && state.deletedUpTo() == 0) {
+            look.accept(state);
+          }
+        });
   }
 
   private Runnable onceCaughtUp(Consumer<ArchiveState> look) {
@@ -113,7 +124,7 @@ public final class Archive implements AutoCloseable {
       boolean hasCaughtUp = machine.hasCaughtUp();
       ArchiveState state = state();
       seen = state;
-      if (hasCaughtUp && !state.stores().isEmpty()) {
+      if (hasCaughtUp) {
         look.accept(state);
       }
     };
@@ -161,6 +172,9 @@ public final class Archive implements AutoCloseable {
   }
 
   private String fault(ArchiveState state) {
+    if (state != null && state.deletedUpTo() > 0) {
+      return "";
+    }
     return Stream.of(
             state == null ? "" : scrubber.fault(state),
             archiver.fault(),

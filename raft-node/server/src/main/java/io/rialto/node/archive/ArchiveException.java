@@ -7,6 +7,8 @@ public final class ArchiveException extends RuntimeException {
   public enum Kind {
     /** Missing or damaged: asking again does not help. */
     LOST,
+    /** The retention period has deleted it. */
+    DELETED,
     UNREACHABLE,
     /** It has to be restored from cold storage first. */
     COLD

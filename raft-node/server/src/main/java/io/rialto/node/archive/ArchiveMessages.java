@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.ArchiveHoldings;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
@@ -13,6 +14,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.proto.archive.ArchiveStatus;
 import io.rialto.proto.archive.ArchivedObject;
 import io.rialto.proto.archive.LogRange;
+import io.rialto.proto.archive.RetentionSetting;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -27,7 +29,7 @@ public final class ArchiveMessages {
     ArchiveState state = ArchiveState.in(rows);
     ArchiveStatus.Builder status =
         ArchiveStatus.newBuilder()
-            .setArchivedLogIndex(state.watermark())
+            .setArchivedLogIndex(state.archivedUpTo())
             .setSegments(state.segments())
             .setStoredBytes(state.storedBytes());
     // A node that has been removed cannot take its fault back.
@@ -42,7 +44,7 @@ public final class ArchiveMessages {
           .setS3Region(store.region())
           .setAfterMillis(state.afterMillis());
     }
-    if (state.watermark() > 0) {
+    if (state.archivedUpTo() > 0) {
       status.setArchivedTimeMillis(
           Segments.endingAt(rows, state.watermark()).content().lastMillis());
     }
@@ -54,7 +56,30 @@ public final class ArchiveMessages {
     }
     Restore.list(rows, new byte[0], Limits.RESTORES_AT_ONCE)
         .forEach(restore -> status.addRestores(of(restore)));
+    addRetention(status, Retention.in(rows), state.deletedUpTo());
     return status;
+  }
+
+  private static void addRetention(
+      ArchiveStatus.Builder status, Retention retention, long deletedUpTo) {
+    if (retention.isOn() || deletedUpTo > 0) {
+      status.getRetentionBuilder().setSetting(of(retention.setting()));
+    }
+    if (deletedUpTo > 0) {
+      status
+          .getRetentionBuilder()
+          .setDeletedLogIndex(deletedUpTo)
+          .setDeletedTimeMillis(retention.deletedUpToMillis())
+          .setDeletedBy(of(retention.deletedBy()));
+    }
+  }
+
+  private static RetentionSetting of(Retention.Setting setting) {
+    return RetentionSetting.newBuilder()
+        .setPeriodMillis(setting.periodMillis())
+        .setActor(setting.actor())
+        .setTimeMillis(setting.logTimeMillis())
+        .build();
   }
 
   /** While anything is wrong with the current store, an earlier one may have the only copy. */
@@ -66,7 +91,7 @@ public final class ArchiveMessages {
       boolean isAlias = (move.aliases() & (1L << place)) != 0;
       status
           .setIsMoving(!move.isFinished())
-          .setMovedLogIndex(Math.min(move.upToIndex(), state.watermark()))
+          .setMovedLogIndex(Math.min(move.upToIndex(), state.archivedUpTo()))
           .addEarlierStoresBuilder()
           .setUrl(store.url())
           .setS3Endpoint(store.endpoint())

@@ -10,12 +10,15 @@ import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.LogRanges;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.shape.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +29,8 @@ import java.util.function.Predicate;
 
 /**
  * All events of one view: from the archive up to its watermark, and from its rows after that. What
- * the archive cannot give is an {@link ArchiveException}, never a gap. For one thread.
+ * the archive cannot give, or the retention period has deleted, is an {@link ArchiveException},
+ * never a gap. For one thread.
  */
 public final class AuditHistory {
   private final StateReader view;
@@ -57,6 +61,7 @@ public final class AuditHistory {
       long upToIndex,
       LongConsumer progress,
       Predicate<AuditBlock> visitor) {
+    requireRetained(user, fromIndex, upToIndex);
     for (long end : segmentsOf(user, fromIndex, upToIndex)) {
       if (!blocks(Segments.endingAt(view, end), user, fromIndex, upToIndex, visitor)) {
         return;
@@ -68,6 +73,36 @@ public final class AuditHistory {
     } else {
       AuditReader.ofUser(view, user, local(fromIndex), upToIndex, visitor);
     }
+  }
+
+  /** The log index up to which the retention period has deleted events; 0 if it has not. */
+  public long deletedUpTo() {
+    return state.deletedUpTo();
+  }
+
+  /** Whether deleted events of a user, or with "" of anybody, may have been in a range. */
+  public boolean lacksDeleted(String user, long fromIndex, long upToIndex) {
+    long last = Math.min(upToIndex, deletedUpTo());
+    return Math.max(1, fromIndex) <= last && (user.isEmpty() || KnownUsers.has(view, user, last));
+  }
+
+  /** Throws if the range {@link #lacksDeleted}. */
+  public void requireRetained(String user, long fromIndex, long upToIndex) {
+    if (lacksDeleted(user, fromIndex, upToIndex)) {
+      throw new ArchiveException(
+          ArchiveException.Kind.DELETED,
+          deletion() + "; `dumplog --retained` writes what is left",
+          null,
+          deletedUpTo());
+    }
+  }
+
+  /** Says for people what is deleted. */
+  public String deletion() {
+    return "the retention period of "
+        + DurationText.of(Duration.ofMillis(Retention.in(view).deletedBy().periodMillis()))
+        + " has deleted the events up to log index "
+        + deletedUpTo();
   }
 
   private boolean blocks(
@@ -85,7 +120,7 @@ public final class AuditHistory {
             });
   }
 
-  /** Where a user's latest entries in a range begin; 0 if it has no older ones. */
+  /** Where a user's latest entries in a range begin; 0 if it has no older ones, and had none. */
   public long pageStart(String user, long fromIndex, long upToIndex, int count) {
     Deque<Long> latest =
         AuditReader.latestEntriesOf(view, user, local(fromIndex), upToIndex, count + 1L);
@@ -93,8 +128,8 @@ public final class AuditHistory {
       return latest.getFirst() + 1;
     }
     List<Long> segments = segmentsOf(user, fromIndex, upToIndex);
-    if (!latest.isEmpty() && !segments.isEmpty()) {
-      // The next page waits for the archive, and this one does not.
+    if (!latest.isEmpty() && (!segments.isEmpty() || lacksDeleted(user, fromIndex, upToIndex))) {
+      // The next page waits for the archive or meets the deletion, and this one does not.
       return state.watermark() + 1;
     }
     for (long end : Lists.reverse(segments)) {
@@ -181,9 +216,15 @@ public final class AuditHistory {
 
   /**
    * Visits the access log from a log index on, in log order. It leaves out what is declared lost,
-   * because the declaration is a later event of the same log.
+   * because the declaration is a later event of the same log. What the retention period has deleted
+   * is replaced by one event that says so.
    */
   public void accessEvents(long fromIndex, Consumer<AccessEvent> visitor) {
+    if (lacksDeleted("", fromIndex, Long.MAX_VALUE)) {
+      long millis = Retention.in(view).deletedUpToMillis();
+      visitor.accept(
+          new AccessEvent(deletedUpTo(), millis, AccessEvent.Kind.ACCESS, "", "", 0, deletion()));
+    }
     for (long end : Segments.ends(view, fromIndex, state.watermark())) {
       Segment segment = Segments.endingAt(view, end);
       long[] left = {segment.content().accessEntries()};
@@ -229,7 +270,7 @@ public final class AuditHistory {
 
   /** The last log indexes of the segments that may have events of a user, or with "" of anybody. */
   List<Long> segmentsOf(String user, long fromIndex, long upToIndex) {
-    if (state.watermark() == 0) {
+    if (state.archivedUpTo() == 0) {
       return List.of();
     }
     long first = user.isEmpty() ? 0 : KnownUsers.firstIndex(view, user);

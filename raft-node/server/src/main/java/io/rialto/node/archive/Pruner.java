@@ -13,15 +13,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes this node's rows of archived events. The store may have changed since the voters
- * confirmed a segment, so it is read once more, and repaired while the rows are still here. For one
- * thread; blocks.
+ * Deletes this node's rows of archived or expired events. The store may have changed since the
+ * voters confirmed a segment, so it is read once more, and repaired while the rows are still here.
+ * For one thread; blocks.
  */
 final class Pruner {
   /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
   private static final int ARCHIVE_DELETE_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS_MIN = 2_000;
+
+  /** The same under a retention period, whose shortest is a minute. */
+  private static final long RETENTION_DELETE_MILLIS = 15_000;
 
   private final ReplicatedMachine machine;
   private final SegmentRepair repair;
@@ -44,7 +47,10 @@ final class Pruner {
   }
 
   void look(ArchiveState state) {
-    if (state.watermark() > 0 && deletion.isOver()) {
+    if (state.deletedUpTo() > 0 && deletion.isOver()) {
+      machine.deleteArchived(state.deletedUpTo());
+      deletion.begin(RETENTION_DELETE_MILLIS);
+    } else if (state.archivedUpTo() > 0 && deletion.isOver()) {
       backoff.attempt(state, () -> prune(state));
     }
   }

@@ -61,7 +61,7 @@ final class Restorer {
     List<Restore> wanted;
     try (StateView view = machine.briefView()) {
       wanted =
-          ArchiveState.in(view).watermark() == 0
+          ArchiveState.in(view).archivedUpTo() == 0
               ? List.of()
               : Restore.list(view, nextKey, Limits.RESTORES_AT_ONCE);
     }

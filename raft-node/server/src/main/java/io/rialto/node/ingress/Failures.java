@@ -60,7 +60,7 @@ public final class Failures {
     if (cause instanceof ArchiveException fault) {
       Status status =
           switch (fault.kind()) {
-            case LOST -> Status.DATA_LOSS;
+            case LOST, DELETED -> Status.DATA_LOSS;
             case UNREACHABLE -> Status.UNAVAILABLE;
             case COLD -> Status.FAILED_PRECONDITION;
           };

@@ -244,7 +244,8 @@ final class TradingService extends TradingGrpc.TradingImplBase {
               if (failure != null) {
                 if (Failures.refusal(failure) == null
                     && !(failure.getCause() instanceof ArchiveException fault
-                        && fault.kind() == ArchiveException.Kind.COLD)) {
+                        && (fault.kind() == ArchiveException.Kind.COLD
+                            || fault.kind() == ArchiveException.Kind.DELETED))) {
                   LOG.warn("a dump failed: {}", failure.toString());
                 }
                 out.onError(Failures.status(failure).asException());

@@ -19,7 +19,7 @@ final class ArchiveMetrics implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     Gauge.builder("rialto.archive.log.index", () -> read(ArchiveState::watermark))
-        .description("Up to which log index audit events are archived; 0 if none are.")
+        .description("Up to which log index audit events are archived or expired; 0 if none are.")
         .register(registry);
     Gauge.builder("rialto.archive", () -> read(ArchiveState::storedBytes))
         .description("The archive's objects in the store.")

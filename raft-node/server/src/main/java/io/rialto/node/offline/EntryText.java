@@ -163,6 +163,8 @@ public record EntryText(Optional<Contract> contract) {
       case PUT_USER -> kind + " " + line(ONE_LINE.printToString(operation.getPutUser()));
       case SET_ACCESS -> kind + " " + line(ONE_LINE.printToString(operation.getSetAccess()));
       case SET_ARCHIVE -> kind + " " + line(ONE_LINE.printToString(operation.getSetArchive()));
+      case SET_RETENTION ->
+          kind + " period_millis: " + operation.getSetRetention().getPeriodMillis();
       case DECLARE_LOST -> kind + " " + line(ONE_LINE.printToString(operation.getDeclareLost()));
       case ARCHIVE_NOTE -> kind + " " + line(ONE_LINE.printToString(operation.getArchiveNote()));
       case SET_TIER -> kind + " " + line(ONE_LINE.printToString(operation.getSetTier()));

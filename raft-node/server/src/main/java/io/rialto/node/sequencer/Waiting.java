@@ -180,8 +180,8 @@ public record Waiting(
       case LOG_IN, LOG_OUT, SET_PASSWORD, PUT_USER, SET_CODE, SET_ACCESS, CLOSE, RECOVER_ACCESS ->
           true;
       case REVOKE_CARDS, CREATE_LINK -> true;
-      // Archiving is what frees the disk.
-      case SET_ARCHIVE, ARCHIVE_NOTE -> true;
+      // Archiving or retention is what frees the disk.
+      case SET_ARCHIVE, SET_RETENTION, ARCHIVE_NOTE -> true;
       default -> false;
     };
   }

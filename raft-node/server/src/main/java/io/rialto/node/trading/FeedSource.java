@@ -59,7 +59,11 @@ final class FeedSource implements QueryContext.AuditSource {
   @Override
   public Optional<Obstacle> blocks(
       long fromIndex, LongConsumer progress, Predicate<AuditBlock> visitor) {
-    int permits = fromIndex < history.firstLocalIndex() ? 1 : 0;
+    if (history.lacksDeleted(user, fromIndex, Long.MAX_VALUE)) {
+      return Optional.of(
+          new Obstacle(Obstacle.Kind.DELETED, history.deletion(), history.deletedUpTo()));
+    }
+    int permits = fromIndex < history.firstLocalIndex() && history.deletedUpTo() == 0 ? 1 : 0;
     if (!archiveReaders.tryAcquire(permits)) {
       return Optional.of(
           new Obstacle(Obstacle.Kind.BUSY, "too many read archived events at once", 0));

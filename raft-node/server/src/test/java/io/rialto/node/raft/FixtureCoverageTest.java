@@ -106,7 +106,10 @@ class FixtureCoverageTest {
             Table.EXPIRIES, Table.AUDIT_BY_USER, Table.PLUGGED, Table.FACTS, Table.CODE);
   }
 
-  /** The rest are written by conversions from older formats, or for a custom state machine. */
+  /**
+   * The rest are written by conversions from older formats, for a custom state machine, or in the
+   * format in development.
+   */
   @Test
   void everySingleRowOfTradingIsWritten() throws IllegalAccessException {
     Set<String> unwritten = new HashSet<>();
@@ -118,7 +121,13 @@ class FixtureCoverageTest {
     }
     assertThat(unwritten)
         .containsExactlyInAnyOrder(
-            "UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE", "INTERRUPTION");
+            "UPGRADE_TO_SECOND",
+            "UPGRADE",
+            "SLOTTED",
+            "MACHINE",
+            "CODE",
+            "INTERRUPTION",
+            "RETENTION");
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import io.rialto.client.cli.S3Options;
 import io.rialto.files.DurableFiles;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.archive.RetentionText;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.offline.History;
 import io.rialto.node.ops.Limits;
@@ -121,10 +122,11 @@ final class RestoreCommand implements Callable<Integer> {
             + " in "
             + options.data);
     ArchiveState archive = restored.archive();
-    if (archive.watermark() > 0) {
+    RetentionText.of(archive, restored.retention()).ifPresent(out::println);
+    if (archive.archivedUpTo() > 0) {
       out.println(
           "the audit log up to log index "
-              + archive.watermark()
+              + archive.archivedUpTo()
               + " is in "
               + archive.stores().get(archive.currentStore()).url()
               + ": the nodes need access to it, or `archive set` with the place that it has moved to");

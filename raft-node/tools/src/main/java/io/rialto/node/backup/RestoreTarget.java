@@ -4,6 +4,7 @@ import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;
@@ -32,7 +33,11 @@ final class RestoreTarget {
 
   /** The state that the nodes begin with, and the id of their cluster. */
   record Restored(
-      StoredReplica state, String clusterId, boolean hasAuthentication, ArchiveState archive) {}
+      StoredReplica state,
+      String clusterId,
+      boolean hasAuthentication,
+      ArchiveState archive,
+      Retention retention) {}
 
   /** Throws unless the directory is empty or absent. A new volume's lost+found does not count. */
   RestoreTarget(Path data) throws IOException {
@@ -78,7 +83,8 @@ final class RestoreTarget {
                       saved,
                       life.clusterId(),
                       AccessReader.state(view).isClosed(),
-                      ArchiveState.in(view));
+                      ArchiveState.in(view),
+                      Retention.in(view));
                 }
               });
       for (String member : members) {

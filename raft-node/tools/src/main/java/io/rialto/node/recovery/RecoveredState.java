@@ -1,12 +1,14 @@
 package io.rialto.node.recovery;
 
 import com.google.protobuf.ByteString;
+import io.rialto.node.archive.RetentionText;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.offline.Checkpoint;
@@ -90,6 +92,7 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
   }
 
   private void sayIfArchiving(StateReader rows) {
+    RetentionText.of(ArchiveState.in(rows), Retention.in(rows)).ifPresent(say);
     if (ArchiveState.in(rows).afterMillis() > 0) {
       say.accept("the new cluster writes nothing to the archive until you run `archive set`");
     }

@@ -8,7 +8,6 @@ import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
-import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpHeader;
@@ -67,7 +66,7 @@ final class CsvDownload {
   }
 
   private void continueAfter(QueryReply reply) {
-    if (reply.getCode() == ResultCode.OK && export.nextQuery().isPresent()) {
+    if (export.accepts(reply) && export.nextQuery().isPresent()) {
       sendNextPage();
     } else {
       outcome.complete(TypedCalls.answer(reply, body -> JsonNodeFactory.instance.objectNode()));
@@ -75,7 +74,7 @@ final class CsvDownload {
   }
 
   private CompletableFuture<Void> send(QueryReply reply) {
-    if (reply.getCode() != ResultCode.OK) {
+    if (!export.accepts(reply)) {
       return response.isCommitted()
           ? CompletableFuture.failedFuture(
               new IOException(fileName() + " is incomplete: " + reply.getMessage()))

@@ -44,6 +44,7 @@ record HistoryPages(
             .setWithFills(true)
             .setWithoutQuotes(!wantsQuotes(parameters))
             .setAcceptsLimitedHistory(true)
+            .setAcceptsDeletedHistory(true)
             .build();
     // An older page never changes, so it needs no quorum.
     Consistency consistency =
@@ -119,13 +120,17 @@ record HistoryPages(
       return refusal(failure);
     }
     long from = header.get().getFromLogIndex();
+    long deletedUpTo = header.get().getDeletedUpToLogIndex();
     JsonAnswer answer = JsonAnswer.of(ResultCode.OK_VALUE, "");
     answer
         .body()
         .put("logIndex", header.get().getUpToLogIndex())
         .put("next", from > 1 ? Long.valueOf(from - 1) : null)
-        .put("limited", header.get().getLimitedBeforeLogIndex() > 0)
+        .put("limited", header.get().getLimitedBeforeLogIndex() > 0 || deletedUpTo > 0)
         .set("events", events(xml.toByteArray()));
+    if (deletedUpTo > 0) {
+      answer.body().put("deletedUpToLogIndex", deletedUpTo);
+    }
     return answer;
   }
 

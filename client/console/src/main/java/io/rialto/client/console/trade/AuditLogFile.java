@@ -24,14 +24,15 @@ import org.eclipse.jetty.util.Callback;
  * a user everybody's. It passes through no faster than the browser takes it. With {@code latest=N}
  * it is one page, and a header says where that begins; {@code fills=1} adds the shares of fills,
  * {@code quotes=0} leaves quotes out, and {@code limited=1} accepts a history that the visitor's
- * tier cuts short.
+ * tier cuts short, as {@code retained=1} does for the retention period.
  */
 public final class AuditLogFile implements Request.Handler {
 
   private static final String FROM_HEADER = "Rialto-From-Log-Index";
   private static final String LIMITED_HEADER = "Rialto-Limited-Before-Log-Index";
+  private static final String DELETED_HEADER = "Rialto-Deleted-Up-To-Log-Index";
 
-  /** For history that is being restored from cold storage, and for a lost archive object. */
+  /** For history that is being restored from cold storage, and for lost or deleted events. */
   private static final Map<Status.Code, Integer> ARCHIVE_STATUSES =
       Map.of(
           Status.Code.FAILED_PRECONDITION, HttpStatus.CONFLICT_409,
@@ -56,12 +57,15 @@ public final class AuditLogFile implements Request.Handler {
             .setWithFills(number(request, "fills") == 1)
             .setWithoutQuotes(Query.text(request, "quotes").equals("0"))
             .setAcceptsLimitedHistory(number(request, "limited") == 1)
+            .setAcceptsDeletedHistory(number(request, "retained") == 1)
             .build();
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, "application/xml")
         .put(HttpHeader.CACHE_CONTROL, "no-store")
-        .put(HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS, FROM_HEADER + ", " + LIMITED_HEADER)
+        .put(
+            HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS,
+            String.join(", ", FROM_HEADER, LIMITED_HEADER, DELETED_HEADER))
         .put(HttpHeader.CONTENT_DISPOSITION, "attachment; filename=\"audit-log.xml\"");
     try {
       visitors
@@ -101,7 +105,8 @@ public final class AuditLogFile implements Request.Handler {
               response
                   .getHeaders()
                   .put(FROM_HEADER, header.getFromLogIndex())
-                  .put(LIMITED_HEADER, header.getLimitedBeforeLogIndex()),
+                  .put(LIMITED_HEADER, header.getLimitedBeforeLogIndex())
+                  .put(DELETED_HEADER, header.getDeletedUpToLogIndex()),
           out);
     } catch (RejectedException refused) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, refused.getMessage(), response, callback);

@@ -20,6 +20,7 @@ final class AccessRules {
   private final Rows rows;
   private final Machine machine;
   private final ArchiveRules archive;
+  private final RetentionRules retention;
   private final Map<String, User> users =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -34,7 +35,13 @@ final class AccessRules {
   private AccessState state;
   private long changedIndex;
 
-  AccessRules(Rows rows, Machine machine, ArchiveRules archive, long appliedIndex) {
+  AccessRules(
+      Rows rows,
+      Machine machine,
+      ArchiveRules archive,
+      RetentionRules retention,
+      long appliedIndex) {
+    this.retention = retention;
     this.archive = archive;
     this.changedIndex = appliedIndex;
     this.machine = machine;
@@ -173,6 +180,11 @@ final class AccessRules {
     return changes;
   }
 
+  /** Whether the entry has lines for the access log so far. */
+  boolean hasEvents() {
+    return !events.isEmpty();
+  }
+
   /** Writes what the entry has brought. */
   void endEntry(Moment moment) {
     if (!events.isEmpty()) {
@@ -218,6 +230,8 @@ final class AccessRules {
       return Answer.rejected(Outcome.RULE_FAILED, "this setting needs storage format 6");
     } else if (order instanceof Operation.SetArchive policy) {
       return archive.set(policy, moment);
+    } else if (order instanceof Operation.SetRetention period) {
+      return retention.set(period, actor, moment);
     } else if (order instanceof Operation.DeclareLost lost) {
       return archive.declareLost(lost.range());
     } else if (order instanceof Operation.CreateInvitation create) {

@@ -5,8 +5,9 @@ import io.rialto.node.machine.rows.Table;
 import java.util.List;
 
 /**
- * Moves the archive's watermark, and only after every voter has confirmed a segment. It does no I/O
- * and deletes no event: each node does that by itself, outside the hash chain.
+ * Moves the archive's watermark, after every voter has confirmed a segment or for the {@link
+ * RetentionRules}. It does no I/O and deletes no event: each node does that by itself, outside the
+ * hash chain.
  */
 final class ArchiveRules {
   private final Rows rows;
@@ -23,14 +24,21 @@ final class ArchiveRules {
     if (policy.afterMillis() == 0 && state.stores.isEmpty()) {
       return Answer.done();
     }
+    if (policy.afterMillis() > 0 && state.deletedUpTo() > 0) {
+      return Answer.rejected(
+          Outcome.RULE_FAILED,
+          "a retention period has deleted events, so this cluster cannot have an archive");
+    }
+    if (policy.afterMillis() > 0 && Retention.in(rows).isOn()) {
+      return Answer.rejected(
+          Outcome.RULE_FAILED, "this cluster has a retention period: `archive retention off`");
+    }
     if (policy.afterMillis() > 0 && !state.stores.contains(policy.store())) {
       if (state.stores.size() == ChassisLimits.ARCHIVE_STORES_MAX) {
         return Answer.rejected(
             Outcome.RULE_FAILED, "the archive has had " + state.stores.size() + " stores already");
       }
-      if (state.stores.isEmpty()) {
-        state.knownFrom = moment.index();
-      }
+      keepKnownUsers(moment);
       state.stores.add(policy.store());
     }
     if (policy.afterMillis() > 0 && state.currentStore != state.stores.indexOf(policy.store())) {
@@ -40,6 +48,30 @@ final class ArchiveRules {
     state.afterMillis = policy.afterMillis();
     forgetReports();
     return Answer.done();
+  }
+
+  /** Whether archiving is on, or a segment was ever proposed, so that a store may hold events. */
+  boolean isUsed() {
+    return state.afterMillis > 0 || state.segments > 0 || state.proposedMillis != 0;
+  }
+
+  /** Begins the table of {@link KnownUsers}, without which no event may go. */
+  void keepKnownUsers(Moment moment) {
+    if (state.knownFrom == 0) {
+      state.knownFrom = moment.index();
+      store();
+    }
+  }
+
+  boolean knowsAllUsers() {
+    return state.knowsAllUsers();
+  }
+
+  /** Moves the watermark without a segment, to the end of a stretch of the audit index. */
+  void deleteUpTo(long index) {
+    state.watermark = index;
+    state.faults.clear();
+    store();
   }
 
   /** What nodes said under another policy, or in another cluster incarnation, proves nothing. */
@@ -53,7 +85,7 @@ final class ArchiveRules {
   }
 
   void apply(ArchiveNote note, Moment moment) {
-    if (state.stores.isEmpty()) {
+    if (state.stores.isEmpty() || state.deletedUpTo() > 0) {
       return;
     }
     if (note instanceof ArchiveNote.Propose propose) {
@@ -96,7 +128,7 @@ final class ArchiveRules {
   }
 
   private LogRanges segmentsWithin(LogRanges.Range range) {
-    long last = Math.min(range.last(), state.watermark);
+    long last = Math.min(range.last(), state.archivedUpTo());
     if (range.first() < 1 || range.first() > last) {
       return LogRanges.NONE;
     }
@@ -166,7 +198,7 @@ final class ArchiveRules {
 
   private void requestRestore(Restore wanted) {
     Restore before = Restore.of(rows, wanted.user());
-    if (state.watermark > 0 && (before == null || !before.covers(wanted))) {
+    if (state.archivedUpTo() > 0 && (before == null || !before.covers(wanted))) {
       Restore other = before == null ? wanted : before;
       long fromIndex = Math.min(wanted.fromIndex(), other.fromIndex());
       long upToIndex = Math.max(wanted.upToIndex(), other.upToIndex());
@@ -196,7 +228,7 @@ final class ArchiveRules {
    * @param beforeMillis log time before this entry
    */
   void endEntry(AuditBlock.Writer block, AuditIndex index, long beforeMillis, Moment moment) {
-    if (state.stores.isEmpty()) {
+    if (state.knownFrom == 0) {
       return;
     }
     block.possiblyNewUsers().forEach(user -> knownUsers.note(user, moment.index()));

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The archive's policy and progress: one row, absent until an administrator sets a policy. Only
- * {@link ArchiveRules} changes an instance; whoever reads the row gets one of their own.
+ * The archive's policy and progress: one row, absent until an administrator sets a policy or a
+ * retention period. Only {@link ArchiveRules} changes an instance; whoever reads the row gets one
+ * of their own.
  */
 public final class ArchiveState {
   private static final long DAY_MILLIS = 86_400_000;
@@ -109,9 +110,22 @@ public final class ArchiveState {
     return Math.min(afterMillis, DAY_MILLIS);
   }
 
-  /** Events up to this log index are archived. Their rows may be gone, and nobody reads them. */
+  /**
+   * Events up to this log index are archived, or deleted by the {@link Retention}; no cluster has
+   * both. Their rows may be gone, and nobody reads them.
+   */
   public long watermark() {
     return watermark;
+  }
+
+  /** The watermark if an archive has moved it; else 0. */
+  public long archivedUpTo() {
+    return segments > 0 ? watermark : 0;
+  }
+
+  /** The watermark if a retention period has moved it; else 0. */
+  public long deletedUpTo() {
+    return segments > 0 ? 0 : watermark;
   }
 
   /** Whether the rules can do without the rows of old events, so that segments are accepted. */
@@ -120,7 +134,7 @@ public final class ArchiveState {
   }
 
   boolean knowsAllUsers() {
-    return !stores.isEmpty() && knownUpTo >= knownFrom;
+    return knownFrom > 0 && knownUpTo >= knownFrom;
   }
 
   public long segments() {

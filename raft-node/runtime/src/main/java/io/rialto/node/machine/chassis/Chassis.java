@@ -43,6 +43,7 @@ public final class Chassis {
   private final SessionTable sessions;
   private final RequestTable requests;
   private final ArchiveRules archive;
+  private final RetentionRules retention;
   private final AccessRules access;
   private final OperationDesk desk;
   private final AuditIndex auditIndex;
@@ -78,7 +79,8 @@ public final class Chassis {
     requests = new RequestTable(rows, limits.requestsMax(), () -> clock);
     machine = blueprint.build(rows, numbering);
     archive = new ArchiveRules(rows);
-    access = new AccessRules(rows, machine, archive, applied.index());
+    retention = new RetentionRules(rows, archive);
+    access = new AccessRules(rows, machine, archive, retention, applied.index());
     desk =
         new OperationDesk(
             rows,
@@ -139,9 +141,11 @@ public final class Chassis {
     long nextDueMillis = runsRules ? machine.nextDueMillis() : Long.MAX_VALUE;
     numbering.endEntry();
     sessions.endEntry(moment);
+    boolean hasEvents = access.hasEvents() || !step.audit().isEmpty();
     access.endEntry(moment);
     writeAudit(step.audit(), moment);
     archive.endEntry(step.audit(), auditIndex, applied.logTimeMillis(), moment);
+    retention.endEntry(hasEvents, auditIndex, moment, clock.steadyMillis(moment.logTimeMillis()));
     Changes changes = close(moment);
     return new EntryResult(
         applied.index(),

@@ -96,6 +96,18 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Separate ranges of the archive that are recorded as missing, and as declared lost. */
   public static final int ARCHIVE_GAPS_MAX = 1_000;
 
+  /** The shortest retention period of the audit log. */
+  public static final long RETENTION_MILLIS_MIN = 60_000;
+
+  /** The longest one. */
+  public static final int RETENTION_DAYS_MAX = 36_600;
+
+  /** Events expire in steps, of which a retention period has at most so many. */
+  public static final int RETENTION_STEPS = 100;
+
+  /** The shortest such step. */
+  public static final long RETENTION_STEP_MILLIS_MIN = 5_000;
+
   /** After the first archive policy, an entry reads so many names out of older audit blocks. */
   public static final int KNOWN_USERS_PER_ENTRY_MAX = 16_384;
 

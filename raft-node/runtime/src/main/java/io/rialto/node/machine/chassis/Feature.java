@@ -96,7 +96,9 @@ public enum Feature {
   /** An account counts its trades, and knows its last reset. */
   ACCOUNT_ACTIVITY(10),
   /** A price move halts no stock that nobody holds or has ordered. */
-  UNHELD_STOCKS(10);
+  UNHELD_STOCKS(10),
+  /** Old audit events can be deleted without an archive: see {@link RetentionRules}. */
+  AUDIT_RETENTION(10);
 
   private final int firstFormat;
 

@@ -46,6 +46,9 @@ public final class Keys {
   /** The {@link ArchiveHoldings}; since storage format 7. */
   static final byte[] ARCHIVE_HOLDINGS = {14, 1};
 
+  /** The {@link Retention}; since storage format 10. */
+  static final byte[] RETENTION = {14, 2};
+
   /** The {@link LogClock}; since storage format 7. */
   static final byte[] CLOCK = {20};
 

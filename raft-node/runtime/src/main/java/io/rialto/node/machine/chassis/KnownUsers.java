@@ -9,10 +9,14 @@ import java.util.Set;
 
 /**
  * Each name that the audit log has, with the log index of its first event, so that neither a rule
- * nor a reader has to search the archive for it. Kept from the first archive policy on.
+ * nor a reader has to search the archive for it. Kept from the first archive policy or retention
+ * period on.
  */
 public final class KnownUsers {
   private static final int NAMES_IN_MEMORY = 100_000;
+
+  /** From storage format 10 on, so many bytes of a block count as one more name. */
+  private static final int BYTES_PER_NAME = 1_024;
 
   private final Rows rows;
 
@@ -74,6 +78,9 @@ public final class KnownUsers {
               note(user, index);
             }
             namesLeft[0]--;
+          }
+          if (rows.has(Feature.AUDIT_RETENTION)) {
+            namesLeft[0] -= block.length / BYTES_PER_NAME;
           }
           reached[0] = namesLeft[0] > 0 ? upToIndex : index;
           return namesLeft[0] > 0;

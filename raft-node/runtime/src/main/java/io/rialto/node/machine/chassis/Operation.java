@@ -411,6 +411,16 @@ public sealed interface Operation
     }
   }
 
+  /** The audit log's retention period, or 0 for none; since storage format 10. */
+  record SetRetention(long periodMillis) implements Setting {
+    @Override
+    public String detail() {
+      return periodMillis == 0
+          ? "audit retention off"
+          : "audit retention " + periodMillis / 1_000 + " s";
+    }
+  }
+
   /** Accepts the loss of the missing archive segments in a range; since storage format 7. */
   record DeclareLost(LogRanges.Range range) implements Setting {
     @Override

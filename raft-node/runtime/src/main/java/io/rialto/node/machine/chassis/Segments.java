@@ -43,13 +43,13 @@ public final class Segments {
     return Segment.decode(new RowDecoder(reader.get(Table.SEGMENTS, Keys.audit(lastIndex))));
   }
 
-  /** The rows without those of archived events, which replicas delete at different times. */
+  /** The rows without those up to the watermark, which replicas delete at different times. */
   public static StateReader withoutArchived(StateReader reader) {
-    long watermark = ArchiveState.in(reader).watermark();
+    ArchiveState state = ArchiveState.in(reader);
     return new StateReader() {
       @Override
       public byte[] get(Table table, byte[] key) {
-        return isArchived(table, key, watermark) ? null : reader.get(table, key);
+        return isArchived(table, key, state) ? null : reader.get(table, key);
       }
 
       @Override
@@ -58,14 +58,18 @@ public final class Segments {
             table,
             from,
             to,
-            (key, row) -> isArchived(table, key, watermark) || visitor.visit(key, row));
+            (key, row) -> isArchived(table, key, state) || visitor.visit(key, row));
       }
     };
   }
 
-  private static boolean isArchived(Table table, byte[] key, long watermark) {
+  private static boolean isArchived(Table table, byte[] key, ArchiveState state) {
+    if (table == Table.AUDIT_BY_USER) {
+      return state.deletedUpTo() > 0;
+    }
     boolean endsInIndex =
         table == Table.AUDIT || table == Table.ACCESS_LOG || table == Table.AUDIT_INDEX;
-    return endsInIndex && new RowDecoder(key, key.length - Long.BYTES).fixed8() <= watermark;
+    return endsInIndex
+        && new RowDecoder(key, key.length - Long.BYTES).fixed8() <= state.watermark();
   }
 }

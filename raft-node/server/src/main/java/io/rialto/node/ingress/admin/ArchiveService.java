@@ -12,6 +12,7 @@ import io.rialto.node.ingress.reads.ReadCaller;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
+import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.sequencer.Caller;
@@ -28,6 +29,7 @@ import io.rialto.proto.archive.ListArchiveRequest;
 import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.ObjectCheck;
 import io.rialto.proto.archive.ReportArchiveReply;
+import io.rialto.proto.archive.RetentionPolicy;
 import io.rialto.proto.archive.VerifyArchiveRequest;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -124,6 +126,24 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
               .setLastLogIndex(request.getLastLogIndex())
               .build();
       orders.submitSetting(Authentication.caller(), order -> order.setDeclareLost(range), out);
+    } else {
+      AccessOperations.fail(out, AccessReply.getDefaultInstance(), new RefusedException(refusal));
+    }
+  }
+
+  @Override
+  public void setRetention(RetentionPolicy request, StreamObserver<AccessReply> out) {
+    long millis = request.getPeriodMillis();
+    boolean isInRange =
+        millis >= ChassisLimits.RETENTION_MILLIS_MIN
+            && millis <= TimeUnit.DAYS.toMillis(ChassisLimits.RETENTION_DAYS_MAX);
+    Refusal refusal =
+        millis == 0 || isInRange
+            ? orders.unlessSupported(Feature.AUDIT_RETENTION)
+            : Refusal.invalid("a retention period is 1 minute to 100 years");
+    if (refusal == null) {
+      RetentionPolicy policy = RetentionPolicy.newBuilder().setPeriodMillis(millis).build();
+      orders.submitSetting(Authentication.caller(), order -> order.setSetRetention(policy), out);
     } else {
       AccessOperations.fail(out, AccessReply.getDefaultInstance(), new RefusedException(refusal));
     }

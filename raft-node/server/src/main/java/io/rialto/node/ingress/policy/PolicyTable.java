@@ -98,6 +98,7 @@ final class PolicyTable {
     row(ArchiveGrpc.getVerifyArchiveMethod(), ADMINISTRATOR, LOCAL, SMALL, 1);
     row(ArchiveGrpc.getListArchiveMethod(), OPERATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getDeclareLostMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
+    row(ArchiveGrpc.getSetRetentionMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getReportArchiveMethod(), NODE, LOCAL, SMALL, 1_024);
     row(ClusterGrpc.getStatusMethod(), ANYONE, LOCAL, SMALL, 4_096, 256);
     row(ClusterGrpc.getTransferLeadershipMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

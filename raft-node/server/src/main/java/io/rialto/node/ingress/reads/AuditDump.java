@@ -89,7 +89,8 @@ public final class AuditDump {
     long start =
         history.startOf(now.logTimeMillis() - tier.historyMillis(), fromIndex, now.index());
     long first = Math.max(fromIndex, KnownUsers.firstIndex(view, request.getUser()));
-    if (first >= start || first > upToIndex) {
+    boolean hidesOnlyDeleted = history.deletedUpTo() > 0 && start == history.firstLocalIndex();
+    if (first >= start || first > upToIndex || hidesOnlyDeleted) {
       return 0;
     }
     if (!request.getAcceptsLimitedHistory()) {
@@ -110,14 +111,24 @@ public final class AuditDump {
     boolean isPage = !user.isEmpty() && count > 0;
     long end = isPage && request.getWithoutQuotes() ? endBeforeQuotes(fromIndex) : upToIndex;
     long page = isPage ? history.pageStart(user, fromIndex, end, (int) count) : 0;
+    boolean isPartial =
+        request.getAcceptsDeletedHistory()
+            && page <= history.firstLocalIndex()
+            && history.lacksDeleted(user, fromIndex, end);
+    long first = isPartial ? history.firstLocalIndex() : Math.max(fromIndex, page);
+    history.requireRetained(user, first, end);
     out.onNext(
         DumpLogChunk.newBuilder()
+            .setDeletedUpToLogIndex(isPartial ? history.deletedUpTo() : 0)
             .setUpToLogIndex(upToIndex)
-            .setFromLogIndex(page)
+            .setFromLogIndex(isPartial ? 0 : page)
             .setLimitedBeforeLogIndex(limitedBefore)
             .build());
     text.append(AuditXml.HEAD);
-    history.blocks(user, Math.max(fromIndex, page), end, this::write);
+    if (isPartial) {
+      text.append("  <!-- Incomplete: ").append(history.deletion()).append(". -->\n");
+    }
+    history.blocks(user, first, end, this::write);
     text.append(AuditXml.FOOT);
     if (!stopped) {
       stopped = !send();

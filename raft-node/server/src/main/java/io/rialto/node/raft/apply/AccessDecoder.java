@@ -52,6 +52,7 @@ final class AccessDecoder {
           RESOLVE,
           END_SESSION,
           SET_ARCHIVE,
+          SET_RETENTION,
           DECLARE_LOST,
           ARCHIVE_NOTE,
           SET_TIER,

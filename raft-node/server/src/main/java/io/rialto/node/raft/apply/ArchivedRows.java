@@ -27,17 +27,24 @@ final class ArchivedRows {
   void delete(long upToIndex) {
     long watermark;
     long applied;
+    boolean isRetention;
     try (StoreView view = store.briefView()) {
       watermark = Math.min(upToIndex, ArchiveState.in(view).watermark());
+      isRetention = ArchiveState.in(view).deletedUpTo() > 0;
       applied = AppliedMark.read(view).index();
     }
     if (watermark <= deletedUpTo) {
       return;
     }
     List<RowRange> events =
-        List.of(
-            new RowRange(Table.AUDIT, Keys.audit(0), Keys.audit(watermark + 1)),
-            new RowRange(Table.ACCESS_LOG, Keys.audit(0), Keys.audit(watermark + 1)));
+        new ArrayList<>(
+            List.of(
+                new RowRange(Table.AUDIT, Keys.audit(0), Keys.audit(watermark + 1)),
+                new RowRange(Table.ACCESS_LOG, Keys.audit(0), Keys.audit(watermark + 1))));
+    if (isRetention && deletedUpTo == 0) {
+      // The index of the first formats is older than any retention period. No name has this byte.
+      events.add(new RowRange(Table.AUDIT_BY_USER, new byte[0], new byte[] {(byte) 0xff}));
+    }
     List<RowRange> all = new ArrayList<>(events);
     for (int bucket = 0; bucket < AuditIndex.BUCKETS; bucket++) {
       all.add(

@@ -155,6 +155,7 @@ public final class EntryDecoder {
           LOG_INS_REFUSED ->
           AccessDecoder.decode(logged);
       case SET_ARCHIVE -> ArchiveDecoder.policy(logged.getSetArchive());
+      case SET_RETENTION -> new Operation.SetRetention(logged.getSetRetention().getPeriodMillis());
       case ARCHIVE_NOTE -> ArchiveDecoder.note(logged.getArchiveNote());
       case DECLARE_LOST -> new Operation.DeclareLost(ArchiveDecoder.range(logged.getDeclareLost()));
       case SET_TIER -> ArchiveDecoder.tier(logged.getSetTier());

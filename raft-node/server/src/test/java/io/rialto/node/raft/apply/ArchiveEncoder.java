@@ -20,6 +20,8 @@ final class ArchiveEncoder {
           .setS3Endpoint(policy.store().endpoint())
           .setS3Region(policy.store().region())
           .setAfterMillis(policy.afterMillis());
+    } else if (operation instanceof Operation.SetRetention retention) {
+      logged.getSetRetentionBuilder().setPeriodMillis(retention.periodMillis());
     } else if (operation instanceof Operation.SetTier tier) {
       logged.setSetTier(tier(tier));
     } else if (operation instanceof ArchiveNote.Propose propose) {

@@ -103,6 +103,7 @@ final class ListEvents implements CallRule.OfQuery<ListEventsRequest> {
         return switch (obstacle.kind()) {
           case BUSY -> Answer.rejected(Outcome.OVERLOADED, obstacle.message());
           case LOST -> gap("EVENTS_LOST", obstacle.message(), at(obstacle.lostUpToIndex(), 0));
+          case DELETED -> deleted(obstacle);
           case HIDDEN -> hidden();
         };
       }
@@ -110,6 +111,13 @@ final class ListEvents implements CallRule.OfQuery<ListEventsRequest> {
       boolean isMore = page.getMore() || obstacle != null;
       return CallReply.done(
           page.setMore(isMore).setCursor((isMore ? reached : at(appliedIndex, 0)).text()).build());
+    }
+
+    private Answer deleted(QueryContext.Obstacle obstacle) {
+      long index = obstacle.lostUpToIndex();
+      return CallReply.with(
+          CallReply.rejected("EVENTS_LOST", obstacle.message()),
+          page.setCursor(at(index, 0).text()).setMore(true).setDeletedUpToLogIndex(index).build());
     }
 
     private Answer hidden() {

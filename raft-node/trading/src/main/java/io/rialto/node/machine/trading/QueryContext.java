@@ -63,7 +63,7 @@ public interface QueryContext {
   }
 
   /**
-   * A part of the archive that cannot be read.
+   * A part of the audit log that cannot be read.
    *
    * @param lostUpToIndex the end of what is lost
    */
@@ -72,6 +72,8 @@ public interface QueryContext {
       /** A later attempt can succeed. */
       BUSY,
       LOST,
+      /** By the retention period. */
+      DELETED,
       /** In cold storage, and not worth restoring for a caller who may not see it. */
       HIDDEN
     }

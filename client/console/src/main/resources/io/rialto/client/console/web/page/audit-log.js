@@ -14,6 +14,8 @@ const QUIET_FAILURES = 2;
 const UPGRADE_LOOK_MILLIS = 5_000;
 const READ_MILLIS = 60_000;
 
+export const DELETED_NOTICE = "Older activity has been deleted by the retention period.";
+
 /** More XML than this at once would stall the page. */
 const CHARACTERS_MAX = 30_000_000;
 
@@ -24,12 +26,13 @@ class Unreadable extends Error {}
 export class Archived extends Error {}
 
 /** @param {string} user */
-export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encodeURIComponent(user)}&limited=1`;
+export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encodeURIComponent(user)}&limited=1&retained=1`;
 
 /**
  * @param {string} user @param {string} range
- * @returns {Promise<{ events: AuditEvent[], from: number, limitedBefore: number }>} from: where the page begins, 0 if
- *   nothing older can be read; limitedBefore: the log index before which the tier hides events, or 0
+ * @returns {Promise<{ events: AuditEvent[], from: number, limitedBefore: number, isCut: boolean }>} from: where the page
+ *   begins, 0 if nothing older can be read; limitedBefore: the log index before which the tier hides events, or 0;
+ *   isCut: whether the retention period has deleted events of the range
  */
 async function read(user, range) {
   const address = `${auditLogAddress(user)}&fills=1&quotes=0&${range}`;
@@ -55,7 +58,7 @@ async function read(user, range) {
     tag: event.tagName,
   }));
   const header = (/** @type {string} */ name) => Number(response.headers.get(`Rialto-${name}-Log-Index`));
-  return { events, from: header("From"), limitedBefore: header("Limited-Before") };
+  return { events, from: header("From"), limitedBefore: header("Limited-Before"), isCut: header("Deleted-Up-To") > 0 };
 }
 
 class AuditLog {
@@ -112,17 +115,19 @@ class AuditLog {
 
   /** @param {number} upTo */
   async #readNewer(upTo) {
-    const { events, from, limitedBefore } = await read(this.user, `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`);
-    const adjoins = from === 0 && limitedBefore === 0;
+    const { events, from, limitedBefore, isCut } = await read(this.user, `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`);
+    const adjoins = from === 0 && limitedBefore === 0 && !isCut;
     if (!adjoins) this.#begin(from, limitedBefore);
+    if (isCut) this.notice = DELETED_NOTICE;
     this.#keep(adjoins ? [...this.#events, ...events] : events);
     this.#upTo = upTo;
   }
 
   /** @param {number} count */
   async #readOlder(count) {
-    const { events, from, limitedBefore } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
+    const { events, from, limitedBefore, isCut } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
     this.#begin(from, Math.min(limitedBefore, this.from));
+    if (isCut) this.notice = DELETED_NOTICE;
     this.#keep([...events, ...this.#events]);
     // Before storage format 8, every quote for an open order is an entry, so thousands can lie between two events.
     this.#olderCount = events.length < PAGE_LOG_ENTRIES ? Math.min(EXPORT_LOG_ENTRIES, 4 * count) : PAGE_LOG_ENTRIES;
@@ -152,12 +157,12 @@ class AuditLog {
     this.entries = entriesOf(events);
   }
 
-  /** Every entry, read apart from what is shown. */
+  /** All of it, read apart from what is shown. */
   async all() {
     const whole = new AuditLog(this.user);
     whole.from = this.#upTo + 1;
     while (whole.from > 0) await whole.#readOlder(EXPORT_LOG_ENTRIES);
-    return whole.entries;
+    return { entries: whole.entries, isCut: whole.notice === DELETED_NOTICE };
   }
 }
 
