@@ -6,8 +6,11 @@ import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.RowWriter;
 import io.rialto.node.hosting.RuleTimes;
+import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
+import io.rialto.node.ingress.peers.LeaderStability;
+import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SessionCommand;
@@ -55,6 +58,26 @@ class SlowRuleTest {
           replies.stream()
               .collect(Collectors.groupingBy(Reply::getLogIndex, Collectors.counting()));
       assertThat(sizes.values()).contains(5L).allMatch(size -> size <= 5);
+    }
+  }
+
+  @Test
+  void waitingClientsAreToldToStayWhileRulesReturnAndToLeaveAfterwards() {
+    TestClock clock = new TestClock();
+    try (TestNode node = new TestNode(machine, clock)) {
+      LeaderStability stability = LeaderStability.watch(node.ingress.peers(), clock);
+      node.machine.hold();
+      node.machine.elect("n1", true);
+
+      for (int place = 1; place <= 20; place++) {
+        clock.skip(500);
+        watch.inEntry(7, place, "Pin", () -> spend(500));
+      }
+
+      assertThat(stability.millis(node.machine.leadership())).isGreaterThan(9_000);
+      clock.skip(Limits.SILENCE_MILLIS_MAX);
+      assertThat(stability.millis(node.machine.leadership())).isZero();
+      node.machine.release();
     }
   }
 
