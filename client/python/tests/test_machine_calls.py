@@ -93,7 +93,7 @@ def test_a_command_that_was_never_sent_may_be_retried(locks: Any, start_node: St
 def end_retry_windows(clock: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Moves one clock, for the windows only: gRPC's own waits must keep the real time."""
     clocks = {"monotonic": time.monotonic, "time": time.time}
-    clocks[clock] = lambda: getattr(time, clock)() + _limits.CALL_RETRY_SECONDS_MAX
+    clocks[clock] = lambda: float(getattr(time, clock)()) + _limits.CALL_RETRY_SECONDS_MAX
     monkeypatch.setattr("rialto._unknown_requests.time", SimpleNamespace(**clocks))
 
 

@@ -67,7 +67,8 @@ def _require_method(request: Any, reply_type: Any, *, is_query: bool) -> None:
     would notice. If the service is in neither message's file, only a node can check the request."""
     if not isinstance(request, Message):
         raise TypeError(f"the request must be a Protocol Buffers message, not {_shown(request)}")
-    if not (isinstance(reply_type, type) and issubclass(reply_type, Message) and reply_type.DESCRIPTOR):
+    is_message_class = isinstance(reply_type, type) and issubclass(reply_type, Message)
+    if not (is_message_class and reply_type.DESCRIPTOR):
         raise TypeError(f"the reply type must be a generated Protocol Buffers class, not {_shown(reply_type)}")
     faults = [
         _fault(method, reply_type.DESCRIPTOR.full_name, is_query)
