@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.proto.trading.Summary;
@@ -59,6 +60,17 @@ class WatchVerbTest {
   void forPeopleAnAccountLooksAsInASummary() {
     assertThat(watch("--all").out()).contains("alice  log index 7", "100.00", "log index 8");
     assertThat(node.watches.get(0).getUsersList()).isEmpty();
+  }
+
+  @Test
+  void aWatchThatIsInvalidIsRejectedAndNotSafeToRetry() {
+    node.watchEnding = Status.INVALID_ARGUMENT.withDescription("watch all, and no user");
+
+    CommandLineRun run = watch("alice");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.REJECTED);
+    assertThat(run.error()).contains("watch: watch all, and no user");
+    assertThat(node.watches).hasSize(1);
   }
 
   @Test

@@ -124,6 +124,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
   /** What the next call that watches is sent; each one breaks in the end. */
   public volatile List<WatchReply> changes = List.of();
 
+  /** How a call that watches ends. */
+  public volatile Status watchEnding = Status.UNAVAILABLE.withDescription("scripted break");
+
   /** The requests of Watch. */
   public final List<WatchRequest> watches = new CopyOnWriteArrayList<>();
 
@@ -454,7 +457,7 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
       List<WatchReply> sent = changes;
       changes = List.of();
       sent.forEach(response::onNext);
-      response.onError(Status.UNAVAILABLE.withDescription("scripted break").asException());
+      response.onError(watchEnding.asException());
     }
   }
 

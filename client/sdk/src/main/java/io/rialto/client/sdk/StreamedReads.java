@@ -130,10 +130,10 @@ final class StreamedReads {
     }
   }
 
-  /** Whether the caller may not read this, also with another log-in. */
+  /** Whether the request is invalid, or the caller may not read this, also with another log-in. */
   private boolean isRejected(Status status, long begunNanos) {
     return switch (status.getCode()) {
-      case PERMISSION_DENIED -> true;
+      case PERMISSION_DENIED, INVALID_ARGUMENT -> true;
       case UNAUTHENTICATED -> !onLoop(() -> wires.identity().renew(begunNanos));
       default -> false;
     };
