@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -98,17 +99,38 @@ final class MachineVerb implements Callable<Integer> {
     if (method.isQuery() && isCustom) {
       addWait(spec);
     }
-    for (FieldDescriptor field : verb.fields()) {
+    if (!verb.fields().all().isEmpty()) {
+      addFields(spec, verb.fields());
+    }
+    return spec;
+  }
+
+  /** No parameter is required of picocli, since that depends on whether a field is named. */
+  private static void addFields(CommandSpec spec, RequestFields fields) {
+    for (FieldDescriptor field : fields.all()) {
       spec.addPositional(
           PositionalParamSpec.builder()
               .index(String.valueOf(field.getIndex()))
-              .paramLabel(MessageWords.name(field).toUpperCase(Locale.ROOT))
+              .paramLabel(RequestFields.label(field))
               .description(MessageWords.description(field))
               .type(String.class)
-              .required(true)
               .build());
     }
-    return spec;
+    spec.addOption(
+        OptionSpec.builder(RequestFields.OPTION)
+            .type(List.class)
+            .auxiliaryTypes(String.class)
+            .paramLabel("NAME=VALUE")
+            .description(
+                "Set a field by its name: "
+                    + fields.names()
+                    + ". Fields that are not given then keep their defaults. A name that ends in"
+                    + " _cents takes cents.")
+            .build());
+    spec.usageMessage()
+        .customSynopsis(
+            "${COMMAND-FULL-NAME} [OPTIONS]" + fields.synopsis(),
+            "   or: ${COMMAND-FULL-NAME} [OPTIONS] " + RequestFields.OPTION + " NAME=VALUE...");
   }
 
   private static void addWait(CommandSpec spec) {
@@ -140,8 +162,8 @@ final class MachineVerb implements Callable<Integer> {
     return Optional.ofNullable(spec.findOption(WAIT)).map(OptionSpec::getValue);
   }
 
-  private List<FieldDescriptor> fields() {
-    return method.request().getDescriptorForType().getFields();
+  RequestFields fields() {
+    return new RequestFields(method.request());
   }
 
   @Override
@@ -174,16 +196,15 @@ final class MachineVerb implements Callable<Integer> {
   }
 
   private Message message() {
-    Message.Builder message = method.request().newBuilderForType();
+    List<String> positional =
+        spec.positionalParameters().stream()
+            .map(parameter -> parameter.<String>getValue())
+            .takeWhile(Objects::nonNull)
+            .toList();
+    List<String> named =
+        spec.commandLine().getParseResult().matchedOptionValue(RequestFields.OPTION, List.of());
     try {
-      fields()
-          .forEach(
-              field ->
-                  MessageWords.set(
-                      message,
-                      field,
-                      spec.positionalParameters().get(field.getIndex()).getValue()));
-      return message.build();
+      return fields().parse(positional, named);
     } catch (IllegalArgumentException fault) {
       throw new ParameterException(spec.commandLine(), fault.getMessage(), fault);
     }

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -78,16 +76,20 @@ public final class MachineVerbs {
     return !contract.name().equals("trading");
   }
 
-  /** Each verb with what it takes, such as {@code restock ITEM COPIES}. */
+  /**
+   * Each verb as it must be typed, with what it takes, such as {@code restock ITEM COPIES} or
+   * {@code call watch PREFIX}.
+   */
   public static List<String> synopses(MachineJar machine) {
     Stream<String> methods =
         of(machine).stream()
             .map(
-                verb ->
-                    verb.name()
-                        + verb.positionalParameters().stream()
-                            .map(field -> " " + field.paramLabel())
-                            .collect(Collectors.joining()));
-    return Stream.concat(methods, machine.tools().stream().map(ToolProvider::name)).toList();
+                verb -> typed(verb.name()) + ((MachineVerb) verb.userObject()).fields().synopsis());
+    Stream<String> tools = machine.tools().stream().map(tool -> typed(tool.name()));
+    return Stream.concat(methods, tools).toList();
+  }
+
+  private static String typed(String verb) {
+    return Subcommands.isReserved(verb) ? "call " + verb : verb;
   }
 }

@@ -53,27 +53,61 @@ final class MessageWords {
     if (field.hasPresence() && typed.equals("-")) {
       return;
     }
+    requireNoAlternative(message, field, "give - for one");
+    if (isMoney(field)) {
+      message.setField(field, Money.parseCents(typed));
+    } else if (!merge(message, field, typed)) {
+      throw new IllegalArgumentException(
+          name(field) + " '" + typed + "' is not " + description(field));
+    }
+  }
+
+  /**
+   * The same for a field that was given by its name in the schema. That name states the unit, so
+   * money is in cents. A dash omits nothing.
+   */
+  static void setNamed(Message.Builder message, FieldDescriptor field, String typed) {
+    requireNoAlternative(message, field, "give only one");
+    Message.Builder alone = message.getDefaultInstanceForType().newBuilderForType();
+    // In the text format, a value could go on to set other fields.
+    if (!merge(alone, field, typed)
+        || !alone.getAllFields().keySet().stream().allMatch(field::equals)) {
+      throw new IllegalArgumentException(
+          field.getName()
+              + " '"
+              + typed
+              + "' is not "
+              + (isMoney(field) ? "a whole number of cents" : description(field)));
+    }
+    message.mergeFrom(alone.buildPartial());
+  }
+
+  private static void requireNoAlternative(
+      Message.Builder message, FieldDescriptor field, String advice) {
     if (field.getRealContainingOneof() != null
         && message.hasOneof(field.getRealContainingOneof())) {
       throw new IllegalArgumentException(
           name(field)
               + " and "
               + name(message.getOneofFieldDescriptor(field.getRealContainingOneof()))
-              + " exclude each other: give - for one");
+              + " exclude each other: "
+              + advice);
     }
-    if (isMoney(field)) {
-      message.setField(field, Money.parseCents(typed));
-    } else if (field.getJavaType() == FieldDescriptor.JavaType.STRING && !field.isRepeated()) {
+  }
+
+  /** Returns whether the text is a value of the field. */
+  private static boolean merge(Message.Builder message, FieldDescriptor field, String typed) {
+    if (field.getJavaType() == FieldDescriptor.JavaType.STRING && !field.isRepeated()) {
       message.setField(field, typed);
-    } else {
-      try {
-        // The text format takes numbers that begin with 0 for octal ones.
-        TextFormat.merge(
-            field.getName() + ": " + typed.replaceFirst("^(-?)0+(?=\\d)", "$1"), message);
-      } catch (TextFormat.ParseException e) {
-        throw new IllegalArgumentException(
-            name(field) + " '" + typed + "' is not " + description(field), e);
-      }
+      return true;
+    }
+    try {
+      // The text format takes numbers that begin with 0 for octal ones.
+      TextFormat.merge(
+          field.getName() + ": " + typed.replaceFirst("^(-?)0+(?=\\d)", "$1"), message);
+      return true;
+    } catch (TextFormat.ParseException e) {
+      return false;
     }
   }
 

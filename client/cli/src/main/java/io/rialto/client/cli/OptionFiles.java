@@ -50,6 +50,8 @@ public final class OptionFiles {
 
   private CommandSpec command;
 
+  private boolean namesFields;
+
   private OptionFiles(CommandSpec command, String[] arguments) {
     this.command = command;
     this.words = arguments.clone();
@@ -84,6 +86,7 @@ public final class OptionFiles {
     int i = 0;
     for (; i < words.length && !words[i].equals("--"); i++) {
       OptionSpec option = optionOf(words[i]);
+      namesFields |= option != null && option.longestName().equals(RequestFields.OPTION);
       if (command.subcommands().containsKey(words[i])) {
         command = command.subcommands().get(words[i]).getCommandSpec();
         positionals.clear();
@@ -105,9 +108,13 @@ public final class OptionFiles {
 
   private void scanPositionals(int count) {
     List<PositionalParamSpec> wanted = command.positionalParameters();
+    boolean isMethod = command.userObject() instanceof MachineVerb;
     long spare =
-        count - wanted.stream().filter(each -> each.required() && each.group() == null).count();
-    if (spare < 0 || (count == 1 && wanted.size() > 1)) {
+        count
+            - (isMethod
+                ? requiredFields(count)
+                : wanted.stream().filter(each -> each.required() && each.group() == null).count());
+    if (spare < 0 || (count == 1 && wanted.size() > 1 && !isMethod)) {
       // Only a file can hold the missing arguments.
       return;
     }
@@ -123,6 +130,42 @@ public final class OptionFiles {
     for (int place = 0; place < positionals.size(); place++) {
       noteIfText(positionals.get(place), place);
     }
+  }
+
+  /**
+   * How many of a method's fields must be given by position. Optional ones count as left out only
+   * if the arguments are too few for all fields, also with what their files hold.
+   */
+  private int requiredFields(int count) {
+    RequestFields fields = ((MachineVerb) command.userObject()).fields();
+    int all = fields.all().size();
+    if (namesFields || count >= all) {
+      return namesFields ? 0 : all;
+    }
+    List<String> expanded = new ArrayList<>();
+    for (int index : positionals) {
+      File file = new File(words[index].replaceFirst("^@", ""));
+      if (!namesFile(words[index])) {
+        expanded.add(words[index]);
+      } else if (file.isFile()) {
+        expanded.addAll(SavedText.firstWords(file.toPath()).orElse(List.of()));
+      } else {
+        // A pipe can be read only once.
+        return all;
+      }
+    }
+    OptionFiles inside = new OptionFiles(command, expanded.toArray(String[]::new));
+    int given = inside.scanAndCount() + count - positionals.size();
+    if (inside.namesFields) {
+      return 0;
+    }
+    return given == all ? all : fields.requiredCount();
+  }
+
+  /** Returns the number of positional arguments, with those after {@code --}. */
+  private int scanAndCount() {
+    int literals = Math.max(0, words.length - scanOptions() - 1);
+    return positionals.size() + literals;
   }
 
   private void noteIfText(int index, int place) {
@@ -207,8 +250,7 @@ public final class OptionFiles {
     }
     List<String> all = SavedText.firstWords(new File(word.substring(1)).toPath()).orElse(List.of());
     OptionFiles inside = new OptionFiles(command, all.toArray(String[]::new));
-    int literals = Math.max(0, all.size() - inside.scanOptions() - 1);
-    return all.size() > 1 && inside.positionals.size() + literals == 1;
+    return all.size() > 1 && inside.scanAndCount() == 1;
   }
 
   private OptionSpec optionOf(String word) {

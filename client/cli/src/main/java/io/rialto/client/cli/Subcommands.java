@@ -135,6 +135,11 @@ public final class Subcommands {
     return has(name, Precedence.YIELDING);
   }
 
+  /** Whether only {@code call NAME} reaches a custom state machine's method of this name. */
+  public static boolean isReserved(String name) {
+    return has(name, Precedence.RESERVED) || name.equals("help") || name.equals("call");
+  }
+
   static boolean isOfTrading(String name) {
     return has(name, Precedence.TRADING) || olderTrading().contains(name);
   }
