@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.rialto.node.inspect.Replica.State;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
@@ -116,6 +117,10 @@ record ReplicaReport(Replica replica, PrintWriter out) {
   /** A SHA-256 of each table's rows: equal replicas have equal ones at the same index. */
   void tableChecksums(long index) throws IOException {
     try (State state = open(index)) {
+      long deletedUpTo = ArchiveState.in(state.rows()).deletedUpTo();
+      if (deletedUpTo > 0) {
+        line("audit log", "deleted up to log index " + deletedUpTo + " by the retention period");
+      }
       for (Table table : Table.values()) {
         checksum(Segments.withoutArchived(state.rows()), table);
       }
