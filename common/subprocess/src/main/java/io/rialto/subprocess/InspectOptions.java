@@ -31,6 +31,14 @@ public final class InspectOptions {
   public String prefix;
 
   @Option(
+      names = "--row-type",
+      paramLabel = "PREFIX=TYPE",
+      description =
+          "With --rows: show the rows whose keys begin with PREFIX by field name, as the message"
+              + " TYPE. Repeatable; the longest prefix counts, and TYPE alone is for all rows.")
+  public List<String> rowTypes;
+
+  @Option(
       names = "--checksums",
       description = "Verify the log and all stored rows, and print a SHA-256 of each table.")
   public boolean withChecksums;

@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.grpc.Status;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.ClientOptions;
@@ -119,14 +120,55 @@ public final class NodeOrders implements AutoCloseable {
     return await(client.scrub(endpoint, SCRUB_MAX), "the scrub did not finish", SCRUB_MAX);
   }
 
+  /** Asks whoever leads what an upgrade would do to the schema; changes nothing. */
+  public SchemaComparison compareSchemas() throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
+      String endpoint = cluster.node(statuses.requireReadyLeader()).endpoint();
+      requireNewVersion(statuses);
+      var jars = await(client.status(endpoint, 0), "the leader did not answer").getMachine();
+      String configured = jars.getConfiguredDigest();
+      // Trading has neither.
+      if (configured.equals(jars.getDigest())) {
+        return new SchemaComparison(configured, List.of(), Optional.empty());
+      }
+      return jars.getDigest().isEmpty()
+          ? SchemaComparison.unknown(
+              configured, "the cluster stores no jar before storage format 6")
+          : compareSchemasAt(endpoint, configured);
+    }
+  }
+
+  private SchemaComparison compareSchemasAt(String endpoint, String configured)
+      throws ClusterException, InterruptedException {
+    try {
+      var reply =
+          await(
+              client.compareSchemas(endpoint),
+              "nothing was changed, because the schemas were not compared");
+      return new SchemaComparison(
+          reply.getConfiguredDigest(), reply.getChangesList(), Optional.empty());
+    } catch (ClusterException failure) {
+      if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+        throw failure;
+      }
+      return SchemaComparison.unknown(configured, "the leader runs release 0.4.0 or earlier");
+    }
+  }
+
   /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
   public UpgradeRowsReply upgradeRows() throws ClusterException, InterruptedException {
+    return upgradeRows("");
+  }
+
+  /** The same, if the leader's configured jar has this digest; empty for any. */
+  public UpgradeRowsReply upgradeRows(String digest) throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String leader = statuses.requireReadyLeader();
       requireNewVersion(statuses);
       String endpoint = cluster.node(leader).endpoint();
       return await(
-          client.upgradeRows(endpoint), "the upgrade is not confirmed, and is safe to repeat");
+          client.upgradeRows(endpoint, digest),
+          "the upgrade is not confirmed, and is safe to repeat");
     }
   }
 

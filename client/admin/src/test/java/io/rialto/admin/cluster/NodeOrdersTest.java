@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Server;
@@ -15,6 +16,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeOrdersTest {
 
@@ -66,17 +69,43 @@ class NodeOrdersTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', '', ", "a, a, ", "'', b, stores no jar", "a, b, release 0.4.0"})
+  void aReleasedLeaderCannotCompareSchemasWhichMattersOnlyForANewJar(
+      String inForce, String configured, String why) throws Exception {
+    NodeStatus.Builder status = status("n1", Role.LEADER, 9).toBuilder();
+    status.getMachineBuilder().setDigest(inForce).setConfiguredDigest(configured);
+    Server leader = saying(status.build());
+    var node = new ClusterFile.Node("n1", null, "127.0.0.1:" + leader.getPort(), 0, null, null);
+    try (NodeOrders orders =
+        new NodeOrders(new ClusterFile("c1", null, List.of(node), null, null))) {
+      SchemaComparison schema = orders.compareSchemas();
+
+      assertThat(schema.digest()).isEqualTo(configured);
+      assertThat(schema.isCompatible()).isEqualTo(why == null);
+      assertThat(schema.whyUnknown().orElse("")).contains(why == null ? "" : why);
+    } finally {
+      leader.shutdownNow();
+    }
+  }
+
   private static Server offering(String id, Role role, int format) throws IOException {
-    NodeStatus status =
-        NodeStatus.newBuilder()
-            .setClusterId("c1")
-            .setNodeId(id)
-            .setRole(role)
-            .setLeaderId("n1")
-            .setReady(true)
-            .setCommit("abc")
-            .setNewestRowForm(format)
-            .build();
+    return saying(status(id, role, format));
+  }
+
+  private static NodeStatus status(String id, Role role, int format) {
+    return NodeStatus.newBuilder()
+        .setClusterId("c1")
+        .setNodeId(id)
+        .setRole(role)
+        .setLeaderId("n1")
+        .setReady(true)
+        .setCommit("abc")
+        .setNewestRowForm(format)
+        .build();
+  }
+
+  private static Server saying(NodeStatus status) throws IOException {
     return NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
         .addService(
             new ClusterGrpc.ClusterImplBase() {

@@ -12,6 +12,7 @@ import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -75,6 +76,21 @@ final class DumplogVerb implements Callable<Integer> {
           "Leave out what the retention period has deleted, instead of being refused. A comment in the file says so.")
   private boolean retained;
 
+  @Option(
+      names = "--field-names",
+      description =
+          "Also write a custom state machine's requests and replies by field name, for the calls"
+              + " that the jar in force is known to have applied.")
+  private boolean fieldNames;
+
+  @Option(
+      names = "--assume-schema-from",
+      paramLabel = "INDEX",
+      description =
+          "With --field-names: also use that jar's names for earlier calls from this log index on,"
+              + " and mark them.")
+  private Long assumedFrom;
+
   @Option(names = "--json", description = "Print the result as one JSON object.")
   private boolean json;
 
@@ -128,6 +144,11 @@ final class DumplogVerb implements Callable<Integer> {
           spec.commandLine(),
           "--from must be a log index, 1 or more and not beyond --up-to, not " + from);
     }
+    if (assumedFrom != null && (!fieldNames || assumedFrom < 1)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--assume-schema-from needs --field-names and a log index, 1 or more");
+    }
     if (json && OutputFile.isStandardOutput(Path.of(file))) {
       throw new ParameterException(
           spec.commandLine(),
@@ -159,6 +180,8 @@ final class DumplogVerb implements Callable<Integer> {
             .setFromLogIndex(from == null ? 0 : from)
             .setUpToLogIndex(index)
             .setAcceptsLimitedHistory(limitedHistory)
+            .setFieldNames(fieldNames)
+            .setAssumeSchemaFromLogIndex(assumedFrom == null ? 0 : assumedFrom)
             .setAcceptsDeletedHistory(retained)
             .build();
     DumpLogChunk[] header = {DumpLogChunk.getDefaultInstance()};
@@ -180,8 +203,28 @@ final class DumplogVerb implements Callable<Integer> {
           "dumplog: incomplete: the retention period has deleted the events up to log index "
               + deletedUpTo);
     }
+    if (fieldNames) {
+      missingNames(header[0]).ifPresent(console::complain);
+    }
     printDone(command, requestId, result, logIndex, deletedUpTo, out.bytes(), console);
     return ExitCodes.DONE;
+  }
+
+  private Optional<String> missingNames(DumpLogChunk header) {
+    if (!header.hasFieldNames()) {
+      return Optional.of(
+          "dumplog: --field-names added nothing: it needs a custom state machine, and nodes newer"
+              + " than 0.4.0");
+    }
+    long known = header.getFieldNames().getKnownFromLogIndex();
+    long named = assumedFrom == null ? known : Math.min(known, assumedFrom);
+    return named <= (from == null ? 1 : from)
+        ? Optional.empty()
+        : Optional.of(
+            "dumplog: calls before log index "
+                + named
+                + " have no field names, because another jar may have applied them. If the present"
+                + " schema fits them, add --assume-schema-from INDEX");
   }
 
   private void printReply(

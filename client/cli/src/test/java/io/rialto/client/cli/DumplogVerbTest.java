@@ -83,6 +83,14 @@ class DumplogVerbTest {
   }
 
   @Test
+  void aNodeThatGivesNoFieldNamesIsNotPassedOverInSilence() {
+    assertThat(run("--up-to", "17").error()).isEmpty();
+    assertThat(run("--up-to", "17", "--field-names").error()).contains("added nothing");
+    assertThat(run("--assume-schema-from", "1").exitCode()).isEqualTo(2);
+    assertThat(run("--field-names", "--assume-schema-from", "0").exitCode()).isEqualTo(2);
+  }
+
+  @Test
   void aFailedDumpLeavesTheOldFileAndNothingElse() throws IOException {
     Files.writeString(Path.of(file), "old");
     node.dumpBreaks = true;

@@ -4,6 +4,8 @@ import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.CompareSchemasReply;
+import io.rialto.proto.cluster.CompareSchemasRequest;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.MoveMemberReply;
 import io.rialto.proto.cluster.MoveMemberRequest;
@@ -91,11 +93,19 @@ final class NodeCalls {
         .thenApply(MoveMemberReply::getLogIndex);
   }
 
-  CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint) {
+  CompletableFuture<CompareSchemasReply> compareSchemas(String endpoint) {
+    return send(
+        endpoint,
+        ClusterGrpc.getCompareSchemasMethod(),
+        CompareSchemasRequest.getDefaultInstance(),
+        options.deadline().toMillis());
+  }
+
+  CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint, String digest) {
     return send(
         leaderEndpoint,
         ClusterGrpc.getUpgradeRowsMethod(),
-        UpgradeRowsRequest.getDefaultInstance(),
+        UpgradeRowsRequest.newBuilder().setConfiguredDigest(digest).build(),
         options.deadline().toMillis());
   }
 

@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
@@ -411,7 +412,27 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     fails with {@link IOException} if a member cannot follow, or if no answer came
    */
   public CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint) {
-    return nodeCalls.upgradeRows(leaderEndpoint);
+    return upgradeRows(leaderEndpoint, "");
+  }
+
+  /**
+   * The same, unless the leader was started with another jar.
+   *
+   * @param configuredDigest as {@link #compareSchemas} has named it; empty for any jar
+   */
+  public CompletableFuture<UpgradeRowsReply> upgradeRows(
+      String leaderEndpoint, String configuredDigest) {
+    return nodeCalls.upgradeRows(leaderEndpoint, configuredDigest);
+  }
+
+  /**
+   * Lists the incompatible changes from the schema in force to that of a node's configured jar.
+   *
+   * @return fails with {@link IOException} if the cluster stores no jar, the node is of 0.4.0 or
+   *     earlier, or no answer came
+   */
+  public CompletableFuture<CompareSchemasReply> compareSchemas(String endpoint) {
+    return nodeCalls.compareSchemas(endpoint);
   }
 
   /**

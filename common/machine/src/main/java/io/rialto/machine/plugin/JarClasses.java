@@ -10,6 +10,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
@@ -41,6 +42,16 @@ final class JarClasses extends ClassLoader {
 
   boolean names(Class<?> service) {
     return files.containsKey(SERVICES + service.getName());
+  }
+
+  /** The names, sorted, of the classes whose files contain this ASCII text. */
+  List<String> classesThatMention(String text) {
+    return files.keySet().stream()
+        .filter(file -> file.endsWith(".class"))
+        .filter(file -> new String(files.get(file), StandardCharsets.ISO_8859_1).contains(text))
+        .map(file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.'))
+        .sorted()
+        .toList();
   }
 
   /** A bundled library comes before the node's copy of it, which changes with Rialto's version. */

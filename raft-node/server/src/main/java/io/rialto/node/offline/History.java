@@ -116,6 +116,10 @@ public final class History {
     return log;
   }
 
+  public Takeovers takeovers() {
+    return takeovers;
+  }
+
   /** The stored ones that are not known to be damaged, newest first. */
   public List<Checkpoint> checkpoints() {
     return List.copyOf(checkpoints);

@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A custom state machine, as a program was configured with it. The configured code runs only on
@@ -37,12 +39,18 @@ import java.util.function.Consumer;
  * thread.
  */
 public final class Plugged implements HostedMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(Plugged.class);
+
   private final Rules configured;
   private final Optional<Code> code;
   private final RuleWatch watch;
   private final Takeovers takeovers;
   private final Map<String, Rules> loaded = new ConcurrentHashMap<>();
   private volatile Rules inForce;
+  private volatile Witnessed witnessed = new Witnessed("", 0);
+
+  /** This process has seen a jar apply every entry from an index on. */
+  private record Witnessed(String digest, long firstIndex) {}
 
   /**
    * A service without a jar, which cannot be stored. Throws {@link IllegalArgumentException} if its
@@ -199,7 +207,27 @@ public final class Plugged implements HostedMachine {
     Rules rules = rulesOf(digest, rows);
     loaded.keySet().removeIf(other -> !other.equals(digest));
     inForce = rules;
+    witnessed = new Witnessed(digest, StoredCode.firstIndexOfNextJar(rows));
     return rules;
+  }
+
+  /** The field names of the jar that is in force in a view. */
+  public CallText callText(StateReader view) {
+    String digest = StoredCode.digestIn(view);
+    Witnessed seen = witnessed;
+    // Without a stored jar, this one may have replayed what was sent to another.
+    long known =
+        !digest.isEmpty() && seen.digest().equals(digest)
+            ? seen.firstIndex()
+            : StoredCode.firstIndexOfNextJar(view);
+    return new CallText(
+        rulesOf(digest, view).contract(), digest, StoredCode.firstIndexIn(view).orElse(known));
+  }
+
+  /** From the jar of a view to the configured one; empty if either is missing. Loads classes. */
+  public Optional<List<String>> schemaChanges(StateReader view) {
+    return StoredCode.in(view)
+        .flatMap(stored -> code.map(jar -> SchemaChanges.between(stored, jar)));
   }
 
   private Rules rulesOf(String digest, StateReader rows) {
@@ -221,7 +249,11 @@ public final class Plugged implements HostedMachine {
 
   @Override
   public Entry takenOver(Entry entry) {
-    return takenOver(entry, code.orElseThrow());
+    Code jar = code.orElseThrow();
+    // Nobody can be asked here, and a refusal would leave the cluster halted.
+    SchemaChanges.between(inForce.schema(), Rules.schemaOf(jar))
+        .forEach(change -> LOG.warn("jar {} changes the schema incompatibly: {}", jar, change));
+    return takenOver(entry, jar);
   }
 
   /**

@@ -9,6 +9,9 @@ final class PluggedLimits {
    */
   static final int JAR_BYTES_MAX = 33_554_432;
 
+  /** So many incompatible changes of a schema are listed; the rest are counted. */
+  static final int SCHEMA_CHANGES_MAX = 100;
+
   /** A rule that has run for so long is reported as hanging. It is not stopped. */
   static final long RULE_HANG_MILLIS = 5_000;
 

@@ -6,6 +6,7 @@ import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.machine.plugin.Schema;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -38,6 +39,15 @@ public record Rules(Service service, Contract contract, List<Contract.Method> me
     } catch (IOException | LinkageError e) {
       throw new IllegalArgumentException("jar " + jar + " cannot be loaded on its own: " + e, e);
     }
+  }
+
+  /** That of a jar in memory, which is how nodes run it. */
+  public static Schema schemaOf(Code jar) {
+    return of(jar).schema();
+  }
+
+  Schema schema() {
+    return Schema.of(service);
   }
 
   boolean isLevel2() {

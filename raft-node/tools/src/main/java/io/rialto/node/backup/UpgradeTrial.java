@@ -9,10 +9,12 @@ import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.offline.Watchdog;
 import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.ops.DataFile;
+import io.rialto.node.plugged.SchemaChanges;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.backup.ReplayedState;
@@ -123,6 +125,7 @@ final class UpgradeTrial {
               + (mark.equals(jar.mark())
                   ? "; the version is the same, so `upgrade` is not called"
                   : ""));
+      saySchemaChanges(StoredCode.in(rows), code);
       return new Entry(
           state.index() + 1,
           last.term(),
@@ -134,6 +137,15 @@ final class UpgradeTrial {
           last.logTimeMillis(),
           List.of(),
           List.of());
+    }
+  }
+
+  private void saySchemaChanges(Optional<Code> stored, Code code) {
+    if (stored.isEmpty()) {
+      out.println("schema not compared: the backup stores no jar");
+    } else {
+      SchemaChanges.between(stored.get(), code)
+          .forEach(change -> out.println("incompatible schema: " + change));
     }
   }
 

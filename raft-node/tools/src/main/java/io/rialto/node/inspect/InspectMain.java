@@ -65,8 +65,8 @@ public final class InspectMain implements Callable<Integer> {
         local.add(StoreAddress.isUrl(directory) ? fetch(directory, copies) : Path.of(directory));
       }
       return inspect(local, work.path(), output()) ? DONE : FAILED;
-    } catch (CommandLine.ParameterException badAddress) {
-      return fail(USAGE, badAddress.getMessage());
+    } catch (CommandLine.ParameterException | RowTypes.BadTypeException misused) {
+      return fail(USAGE, misused.getMessage());
     } catch (AccessDeniedException denied) {
       return fail(FAILED, "permission denied: " + denied.getFile());
     } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
@@ -126,6 +126,9 @@ public final class InspectMain implements Callable<Integer> {
     if (views > 1) {
       return "choose one of --log, --account, --rows, --checksums and --diff";
     }
+    if (options.rowTypes != null && options.prefix == null) {
+      return "--row-type is for --rows";
+    }
     if (options.directories.size() != (options.isDiff ? 2 : 1)) {
       return "name one directory, or two with --diff";
     }
@@ -174,10 +177,13 @@ public final class InspectMain implements Callable<Integer> {
   private void show(ReplicaReport report, Replica replica) throws IOException {
     if (options.log != null) {
       report.log(range());
+      spec.commandLine().getOut().flush();
+      report.doubtAboutNames(range()).ifPresent(spec.commandLine().getErr()::println);
     } else if (options.account != null) {
       report.account(options.account, index(replica));
     } else if (options.prefix != null) {
-      report.rows(options.prefix, index(replica));
+      report.rows(
+          options.prefix, options.rowTypes == null ? List.of() : options.rowTypes, index(replica));
     } else if (options.withChecksums) {
       report.verify();
       report.tableChecksums(index(replica));

@@ -2,10 +2,13 @@ package io.rialto.node.inspect;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import io.rialto.machine.plugin.Schema;
 import io.rialto.node.inspect.Replica.State;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Segments;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AccountReader;
@@ -15,6 +18,7 @@ import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Header;
 import io.rialto.node.plugged.PluggedRows;
+import io.rialto.node.plugged.Rules;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.trading.TradingReplies;
@@ -22,12 +26,16 @@ import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Prints what one replica holds. */
@@ -72,6 +80,24 @@ record ReplicaReport(Replica replica, PrintWriter out) {
     }
   }
 
+  /** A warning if {@link #log} has named the fields of a call that another jar may have applied. */
+  Optional<String> doubtAboutNames(Range range) throws IOException {
+    if (replica.machine().jar().isEmpty()) {
+      return Optional.empty();
+    }
+    Code jar = new Code(Files.readAllBytes(replica.machine().jar().get().path()));
+    return OtherJars.callsIn(replica.history(), range, jar.digest(), replica.work())
+        .map(
+            calls ->
+                "inspect: the field names are those of jar "
+                    + jar
+                    + ", and may be wrong between log indexes "
+                    + calls.first()
+                    + " and "
+                    + calls.last()
+                    + ", where another jar may have been in force. Name that jar with --machine");
+  }
+
   void account(String user, long index) throws IOException {
     if (!replica.machine().isTrading()) {
       throw new IOException(replica.machine().mark().name() + " has no accounts: use --rows");
@@ -85,19 +111,37 @@ record ReplicaReport(Replica replica, PrintWriter out) {
     }
   }
 
-  void rows(String prefix, long index) throws IOException {
+  void rows(String prefix, List<String> namedTypes, long index) throws IOException {
     if (replica.machine().isTrading()) {
       throw new IOException("--rows is for custom state machines: use --account");
     }
     try (State state = open(index)) {
+      RowTypes types =
+          namedTypes.isEmpty() ? RowTypes.NONE : RowTypes.of(namedTypes, schema(state));
       new PluggedRows(state.rows())
           .scanBytes(
               prefix,
               (key, row) -> {
-                out.println(RowText.key(key) + "  " + EntryText.fields(row));
+                out.println(RowText.key(key) + "  " + types.text(key, row));
                 return true;
               });
     }
+  }
+
+  /** That of the jar in force at the state's index, which need not be the one that was named. */
+  private Schema schema(State state) throws IOException {
+    Optional<Code> jar = StoredCode.in(state.rows());
+    if (jar.isEmpty()) {
+      Path named =
+          replica
+              .machine()
+              .jar()
+              .orElseThrow(() -> new IOException("the data stores no schema: name --machine"))
+              .path();
+      jar = Optional.of(new Code(Files.readAllBytes(named)));
+    }
+    line("field names", "of jar " + jar.get() + ", for the types that --row-type names");
+    return Rules.schemaOf(jar.get());
   }
 
   /** Checks every block of every checkpoint; the log's checksums were checked when it was read. */

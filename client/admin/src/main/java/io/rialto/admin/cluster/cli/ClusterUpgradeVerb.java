@@ -1,10 +1,14 @@
 package io.rialto.admin.cluster.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.admin.cluster.SchemaComparison;
+import io.rialto.client.cli.Terminal;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,14 +25,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Upgrades all nodes to the newest storage format, online and at one log index.",
-      "For a custom state machine, also activates the jar that all nodes were started with.",
+      "For a custom state machine, also activates the jar that all nodes were started with."
+          + " If its schema is incompatible with the one in force, or cannot be compared, asks at a"
+          + " terminal, and otherwise warns and goes on.",
       "Run it as the last step of a rolling upgrade, when all nodes run the new"
           + " version. The nodes cannot be downgraded afterwards."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all nodes use the newest storage format",
-      "1:there is no cluster, or a node is unreachable or runs an older version",
+      "1:there is no cluster, a node is unreachable or runs an older version, or the new schema"
+          + " was refused",
       "2:invalid options"
     })
 final class ClusterUpgradeVerb implements Callable<Integer> {
@@ -45,13 +52,26 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
+  @Option(
+      names = "--require-compatible",
+      description = "Change nothing if the new jar's schema is incompatible or cannot be compared.")
+  private boolean requiresCompatible;
+
+  @Option(names = "--yes", description = "Do not ask at a terminal: warn and go on.")
+  private boolean yes;
+
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
     try (NodeOrders orders = orders(error)) {
-      UpgradeRowsReply upgraded = orders.upgradeRows();
-      out.println(json ? json(upgraded) : text(upgraded));
+      SchemaComparison schema = orders.compareSchemas();
+      if (!schema.isCompatible() && !accepts(schema, error, Terminal.isConversation(), System.in)) {
+        error.println("cluster upgrade: nothing was changed");
+        return ExitCodes.FAILED;
+      }
+      UpgradeRowsReply upgraded = orders.upgradeRows(schema.digest());
+      out.println(json ? json(upgraded, schema) : text(upgraded));
       out.flush();
       warning(upgraded).ifPresent(error::println);
       return ExitCodes.DONE;
@@ -59,6 +79,26 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
       error.println("cluster upgrade: " + e.getMessage());
       return ExitCodes.FAILED;
     }
+  }
+
+  /** Says what is wrong with the new schema, and returns whether to go on. */
+  boolean accepts(
+      SchemaComparison schema, PrintWriter error, boolean isConversation, InputStream answers) {
+    error.printf(
+        Locale.ROOT,
+        "cluster upgrade: %sthe schema of jar %.12s %s%n",
+        requiresCompatible ? "" : "warning: ",
+        schema.digest(),
+        schema
+            .whyUnknown()
+            .map(why -> "could not be compared: " + why)
+            .orElse("is incompatible with the one in force:"));
+    schema.changes().forEach(change -> error.println("  " + change));
+    error.println(
+        "Stored rows and earlier clients may be misread (docs/operating/state-machines.md).");
+    error.flush();
+    return !requiresCompatible
+        && (yes || !isConversation || Terminal.agrees("Upgrade anyway?", error, answers));
   }
 
   private NodeOrders orders(PrintWriter error) throws IOException, InterruptedException {
@@ -75,14 +115,18 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
                 + ", restart them with this one and repeat the command (docs/operating/upgrade.md)");
   }
 
-  private static String json(UpgradeRowsReply upgraded) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("rowForm", upgraded.getRowForm())
-        .put("machineVersion", upgraded.getMachineVersion())
-        .put("machineDigest", upgraded.getMachineDigest())
-        .put("logIndex", upgraded.getLogIndex())
-        .toString();
+  private static String json(UpgradeRowsReply upgraded, SchemaComparison schema) {
+    ObjectNode object =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("rowForm", upgraded.getRowForm())
+            .put("machineVersion", upgraded.getMachineVersion())
+            .put("machineDigest", upgraded.getMachineDigest())
+            .put("logIndex", upgraded.getLogIndex())
+            .put(
+                "schemaCompatible", schema.whyUnknown().isPresent() ? null : schema.isCompatible());
+    schema.changes().forEach(object.putArray("schemaChanges")::add);
+    return object.toString();
   }
 
   private static String text(UpgradeRowsReply upgraded) {

@@ -85,6 +85,8 @@ public enum Feature {
   /** The final closing stores the accounts' holdings, and an administrator can correct it. */
   RANKING_CORRECTIONS(9),
 
+  /** The state records from which log index on the jar in force has applied entries. */
+  JAR_INDEX(10),
   /** An entry may give a member new addresses, and every node follows that. */
   MEMBER_MOVES(10),
   /** Students' names and groups, login cards and login links. */

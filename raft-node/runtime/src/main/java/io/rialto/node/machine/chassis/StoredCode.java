@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The jar of a custom state machine as part of the replicated state, since storage format 6.
@@ -23,6 +24,22 @@ public final class StoredCode {
   public static String digestIn(StateReader rows) {
     byte[] row = rows.get(Table.META, Keys.CODE);
     return row == null ? "" : new RowDecoder(row).text();
+  }
+
+  /** The first entry that the jar in force has applied; empty if it came before format 10. */
+  public static OptionalLong firstIndexIn(StateReader rows) {
+    byte[] row = rows.get(Table.META, Keys.CODE);
+    if (row == null) {
+      return OptionalLong.empty();
+    }
+    RowDecoder inForce = new RowDecoder(row);
+    inForce.skipBlock();
+    return inForce.isAtEnd() ? OptionalLong.empty() : OptionalLong.of(inForce.number());
+  }
+
+  /** The first entry of a jar that takes these rows over now; 1 if no rule has run on them. */
+  public static long firstIndexOfNextJar(StateReader rows) {
+    return MachineMark.in(rows).version() == 0 ? 1 : AppliedMark.read(rows).index() + 1;
   }
 
   /** The jar in force; empty if the rows hold none. */
@@ -66,7 +83,11 @@ public final class StoredCode {
     }
     if (part.isLast()) {
       deleteAllBut(rows, part.digest());
-      rows.put(Table.META, Keys.CODE, new RowEncoder().text(part.digest()).toBytes());
+      RowEncoder inForce = new RowEncoder().text(part.digest());
+      if (rows.has(Feature.JAR_INDEX)) {
+        inForce.number(firstIndexOfNextJar(rows));
+      }
+      rows.put(Table.META, Keys.CODE, inForce.toBytes());
     }
   }
 

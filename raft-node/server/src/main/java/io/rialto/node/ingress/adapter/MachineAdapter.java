@@ -13,10 +13,12 @@ import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
+import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.FieldNames;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.MissingPrice;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -44,6 +47,9 @@ public interface MachineAdapter {
     /** As {@link MachineAdapter#tellAll}, of these alone. */
     boolean tell(Set<String> users, WatchReplies replies);
   }
+
+  /** Writes blocks as {@link MachineAdapter#dump} does, and adds field names. */
+  record NamedDump(FieldNames names, BiConsumer<AuditBlock, AuditXml> writer) {}
 
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
@@ -88,6 +94,16 @@ public interface MachineAdapter {
 
   /** Writes those of a block's events that a request asks for. */
   void dump(AuditBlock block, DumpLogRequest request, AuditXml xml);
+
+  /** Empty unless the request asks for field names, and the plain dump lacks them. */
+  default Optional<NamedDump> namedDump(StateView view, DumpLogRequest request) {
+    return Optional.empty();
+  }
+
+  /** What an upgrade would break; empty if no schema is stored. Blocks while it loads jars. */
+  default Optional<CompareSchemasReply> compareSchemas(StateView view) {
+    return Optional.empty();
+  }
 
   /** What has changed behind a log index; empty if that lies too far back. */
   Optional<News> newsBehind(StateView view, long index);

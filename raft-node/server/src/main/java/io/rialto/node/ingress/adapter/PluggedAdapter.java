@@ -19,6 +19,7 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.plugged.CallText;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedAudit;
 import io.rialto.node.plugged.PluggedCommand;
@@ -32,12 +33,14 @@ import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.MeasuredCap;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.FieldNames;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
@@ -216,12 +219,33 @@ public final class PluggedAdapter implements MachineAdapter {
 
   @Override
   public void dump(AuditBlock block, DumpLogRequest request, AuditXml xml) {
+    dump(block, request, Optional.empty(), xml);
+  }
+
+  @Override
+  public Optional<NamedDump> namedDump(StateView view, DumpLogRequest request) {
+    if (!request.getFieldNames()) {
+      return Optional.empty();
+    }
+    CallText text = plugged.callText(view);
+    return Optional.of(
+        new NamedDump(
+            FieldNames.newBuilder()
+                .setDigest(text.digest())
+                .setKnownFromLogIndex(text.knownFromIndex())
+                .build(),
+            (block, xml) -> dump(block, request, Optional.of(text), xml)));
+  }
+
+  private static void dump(
+      AuditBlock block, DumpLogRequest request, Optional<CallText> text, AuditXml xml) {
     String user = request.getUser();
+    long assumedFrom = request.getAssumeSchemaFromLogIndex();
     PluggedAudit.read(
         block,
         executed -> {
           if (user.isEmpty() || executed.command().user().equals(user)) {
-            writeCall(block, executed, xml);
+            writeCall(block, executed, text.flatMap(names -> names.of(executed, assumedFrom)), xml);
           }
         },
         callback -> {
@@ -242,7 +266,11 @@ public final class PluggedAdapter implements MachineAdapter {
   }
 
   /** A command of a machine that is plugged in; the schema of trading does not know these. */
-  private static void writeCall(AuditBlock block, PluggedAudit.Executed executed, AuditXml xml) {
+  private static void writeCall(
+      AuditBlock block,
+      PluggedAudit.Executed executed,
+      Optional<CallText.Named> named,
+      AuditXml xml) {
     MachineCall call = executed.command().call();
     xml.begin("call", block.logTimeMillis(), block.server(), executed.command().number());
     xml.field("logIndex", Long.toString(executed.logIndex()));
@@ -257,7 +285,27 @@ public final class PluggedAdapter implements MachineAdapter {
     xml.bytes("reply", PluggedReply.replyOf(answer.outcome(), answer.body()));
     xml.text("errorMessage", answer.message());
     xml.text("reason", PluggedReply.reasonOf(answer.outcome(), answer.body()));
+    named.ifPresent(fields -> writeFields(fields, xml));
     xml.end("call");
+  }
+
+  private static void writeFields(CallText.Named call, AuditXml xml) {
+    xml.field("method", call.method());
+    xml.unicode("requestFields", call.request());
+    xml.unicode("replyFields", call.reply());
+    xml.text("schemaAssumed", call.isAssumed() ? "true" : "");
+  }
+
+  @Override
+  public Optional<CompareSchemasReply> compareSchemas(StateView view) {
+    return plugged
+        .schemaChanges(view)
+        .map(
+            changes ->
+                CompareSchemasReply.newBuilder()
+                    .setConfiguredDigest(plugged.code().orElseThrow().digest())
+                    .addAllChanges(changes)
+                    .build());
   }
 
   @Override

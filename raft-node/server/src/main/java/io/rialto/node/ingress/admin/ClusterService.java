@@ -14,6 +14,7 @@ import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.peers.LeaderStability;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Member;
@@ -25,6 +26,7 @@ import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftStatus;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.ApplyFigures;
 import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.membership.Removal;
@@ -39,6 +41,8 @@ import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.CompareSchemasReply;
+import io.rialto.proto.cluster.CompareSchemasRequest;
 import io.rialto.proto.cluster.MoveMemberReply;
 import io.rialto.proto.cluster.MoveMemberRequest;
 import io.rialto.proto.cluster.NodeStatus;
@@ -192,7 +196,38 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   }
 
   @Override
+  public void compareSchemas(
+      CompareSchemasRequest request, StreamObserver<CompareSchemasReply> replies) {
+    // A call's thread must not load the user's jar.
+    CompletableFuture.supplyAsync(this::compareSchemas)
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null && reply.isEmpty()) {
+                fail(replies, Status.FAILED_PRECONDITION, "the cluster stores no jar", null);
+              } else {
+                answer(replies, failure == null ? reply.get() : null, failure);
+              }
+            });
+  }
+
+  private Optional<CompareSchemasReply> compareSchemas() {
+    try (StateView view = node.machine().view()) {
+      return ingress.adapter().compareSchemas(view);
+    }
+  }
+
+  @Override
   public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
+    String meant = request.getConfiguredDigest();
+    if (!meant.isEmpty()
+        && !meant.equals(node.machine().blueprint().code().map(Code::digest).orElse(""))) {
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          "the leader has another jar than the one that was compared",
+          null);
+      return;
+    }
     node.members()
         .withoutNewcomers(ingress::upgradeRows)
         .whenComplete(

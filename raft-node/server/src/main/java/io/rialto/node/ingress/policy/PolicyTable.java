@@ -106,6 +106,7 @@ final class PolicyTable {
     row(ClusterGrpc.getScrubMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getReserveRepairMethod(), NODE, LOCAL, SMALL, 64);
     row(ClusterGrpc.getUpgradeRowsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
+    row(ClusterGrpc.getCompareSchemasMethod(), OPERATOR, LOCAL, SMALL, 8, 2);
     row(ClusterGrpc.getSetSymbolsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRewindTimeMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRemoveMemberMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

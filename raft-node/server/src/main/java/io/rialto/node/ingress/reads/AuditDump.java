@@ -6,6 +6,7 @@ import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.archive.AuditHistory;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.adapter.MachineAdapter.NamedDump;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
@@ -20,6 +21,7 @@ import io.rialto.proto.trading.DumpLogRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
@@ -36,6 +38,7 @@ public final class AuditDump {
   private final AuditHistory history;
   private final MachineAdapter adapter;
   private final DumpLogRequest request;
+  private final Optional<NamedDump> named;
   private final long upToIndex;
   private final Readiness readiness;
   private final ServerCallStreamObserver<DumpLogChunk> out;
@@ -56,6 +59,7 @@ public final class AuditDump {
     this.history = archive.history(view, this::heartbeat);
     this.adapter = adapter;
     this.request = request;
+    this.named = adapter.namedDump(view, request);
     this.upToIndex =
         request.getUpToLogIndex() == 0 ? view.applied().index() : request.getUpToLogIndex();
     this.readiness = readiness;
@@ -117,8 +121,10 @@ public final class AuditDump {
             && history.lacksDeleted(user, fromIndex, end);
     long first = isPartial ? history.firstLocalIndex() : Math.max(fromIndex, page);
     history.requireRetained(user, first, end);
+    DumpLogChunk.Builder header = DumpLogChunk.newBuilder();
+    named.map(NamedDump::names).ifPresent(header::setFieldNames);
     out.onNext(
-        DumpLogChunk.newBuilder()
+        header
             .setDeletedUpToLogIndex(isPartial ? history.deletedUpTo() : 0)
             .setUpToLogIndex(upToIndex)
             .setFromLogIndex(isPartial ? 0 : page)
@@ -186,7 +192,11 @@ public final class AuditDump {
 
   /** Writes an entry's events; false if the dump is to end here. */
   private boolean write(AuditBlock block) {
-    adapter.dump(block, request, xml);
+    if (named.isPresent()) {
+      named.get().writer().accept(block, xml);
+    } else {
+      adapter.dump(block, request, xml);
+    }
     if (text.length() >= Limits.DUMP_CHUNK_BYTES) {
       stopped = !send();
     }

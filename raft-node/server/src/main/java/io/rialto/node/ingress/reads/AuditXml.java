@@ -41,6 +41,22 @@ public final class AuditXml {
     out.append("</").append(name).append('>');
   }
 
+  /** As {@link #text}, for text whose characters beyond ASCII are all legal in XML. */
+  public void unicode(String name, String value) {
+    if (value.isEmpty()) {
+      return;
+    }
+    out.append('<').append(name).append('>');
+    for (int point : value.codePoints().toArray()) {
+      if (point > '~') {
+        out.append("&#").append(point).append(';');
+      } else {
+        escape(Character.toString(point));
+      }
+    }
+    out.append("</").append(name).append('>');
+  }
+
   private void escape(String value) {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
