@@ -38,6 +38,7 @@ public final class HelpMain {
     Optional<CommandLine> named = names.isEmpty() ? Optional.empty() : find(all, names);
     if (named.isPresent()) {
       named.get().usage(all.getOut());
+      RialtoMain.suggestCall(all.getErr(), names.get(0), arguments.toArray(String[]::new));
       return;
     }
     all.getOut().print(arguments.contains("--all") ? Overview.full(all) : Overview.brief(all));
@@ -89,7 +90,11 @@ public final class HelpMain {
 
     @Override
     public Integer call() {
-      spec.commandLine().getOut().print(AutoComplete.bash("rialto", spec.root().commandLine()));
+      CommandLine all = spec.root().commandLine();
+      // Its methods depend on the cluster, so the other listings have no row for it.
+      addScripted(all, "call", "Runs a method of a custom state machine.");
+      spec.commandLine().getOut().print(AutoComplete.bash("rialto", all));
+      all.getCommandSpec().removeSubcommand("call");
       spec.commandLine().getOut().flush();
       return CommandLine.ExitCode.OK;
     }

@@ -52,8 +52,8 @@ final class Overview {
         + sections.entrySet().stream()
             .map(section -> section.getKey() + "\n" + section.getValue())
             .collect(Collectors.joining("\n"))
-        + "\nA custom state machine (cluster up --machine JAR) replaces the trading subcommands with"
-        + " its own.\n";
+        + "\nA custom state machine (cluster up --machine JAR) replaces the trading subcommands;"
+        + " ./rialto call lists and runs its own.\n";
   }
 
   private static TextTable table() {

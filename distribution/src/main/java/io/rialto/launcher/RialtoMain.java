@@ -26,10 +26,12 @@ import io.rialto.metrics.Build;
 import io.rialto.proto.shape.SavedText;
 import io.rialto.subprocess.ParentWatch;
 import io.rialto.workloads.cli.WorkloadVerbs;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,13 +73,46 @@ public final class RialtoMain implements Runnable {
     try {
       Optional<MachineJar> machine =
           isOurs ? machineThatHas(verb, arguments) : machineMeant(arguments);
-      return machine.isPresent()
-          ? executeOf(
-              machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
-          : parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
+      if (machine.isPresent()) {
+        return executeOf(
+            machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length));
+      }
+      if (verb.equals("call")) {
+        throw new IllegalArgumentException(
+            "./rialto call NAME runs a method of a custom state machine, but none is known here:"
+                + " give its --cluster DIR or --machine JAR");
+      }
+      int exitCode = parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
+      if (exitCode != 0 || Stream.of("--help", "-h").anyMatch(List.of(arguments)::contains)) {
+        suggestCall(whole.getErr(), verb, arguments);
+      }
+      return exitCode;
     } catch (IllegalArgumentException e) {
       whole.getErr().println(verb + ": " + e.getMessage());
       return CommandLine.ExitCode.USAGE;
+    }
+  }
+
+  /** Says so if Rialto's subcommand hides a method or tool of the state machine that is meant. */
+  static void suggestCall(PrintWriter error, String verb, String... arguments) {
+    if (!Subcommands.isReserved(verb)) {
+      return;
+    }
+    Optional<MachineJar> machine;
+    try {
+      machine = machineMeant(arguments).filter(meant -> has(meant, verb));
+    } catch (IllegalArgumentException unloadable) {
+      // Rialto's subcommand needs no jar, and has its own result.
+      return;
+    }
+    if (machine.isPresent()) {
+      error.println(
+          verb
+              + " is Rialto's own subcommand; for that of the state machine "
+              + machine.get().contract().name()
+              + ", use ./rialto call "
+              + verb);
+      error.flush();
     }
   }
 
@@ -132,6 +167,10 @@ public final class RialtoMain implements Runnable {
     CommandLine line =
         commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
     if (line.getSubcommands().containsKey(arguments[0])) {
+      if (Subcommands.isReserved(arguments[0])) {
+        // Its help and usage errors show the way that reaches it.
+        line.setCommandName(line.getCommandName() + " call");
+      }
       return parseAndRun(line, arguments);
     }
     return machine.tools().stream()

@@ -117,6 +117,7 @@ class HelpTest {
   @ParameterizedTest
   @CsvSource({
     "rialto clu, cluster",
+    "rialto cal, call",
     "rialto cluster reco, recover",
     "rialto commit-b, commit-buy",
     "rialto access ena, enable",

@@ -9,10 +9,12 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.machine.Context;
 import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
 import io.rialto.machine.Service;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.calls.CallsProto;
 import io.rialto.proto.trading.TradingProto;
 import java.io.IOException;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -75,7 +78,12 @@ public class MachineNamesTest {
           .distinct()
           .toList();
 
-  @TempDir private Path folder;
+  @TempDir private static Path folder;
+  private static String jar;
+
+  private static Stream<String> hidden() {
+    return Stream.concat(RESERVED.stream().sorted(), Stream.of("help", "call"));
+  }
 
   /** Has a method for each name, with borrowed request types. */
   public static class Namesakes implements Service {
@@ -87,7 +95,7 @@ public class MachineNamesTest {
       FileDescriptorProto.Builder file =
           FileDescriptorProto.newBuilder().setName("namesakes.proto");
       ServiceDescriptorProto.Builder service = file.addServiceBuilder().setName("Namesakes");
-      for (String name : NAMES) {
+      for (String name : Stream.concat(NAMES.stream(), hidden()).toList()) {
         String type = "." + types.next().getFullName();
         String method =
             Pattern.compile("(?:^|-)(.)")
@@ -114,7 +122,8 @@ public class MachineNamesTest {
   }
 
   /** Compiled here, because a jar's state machine must not be on the class path. */
-  private Path jar() throws IOException {
+  @BeforeAll
+  static void buildJar() throws IOException {
     Path source =
         Files.writeString(
             folder.resolve("Own.java"),
@@ -124,18 +133,16 @@ public class MachineNamesTest {
                 .orElseThrow()
                 .run(System.out, System.err, "-proc:none", source.toString()))
         .isZero();
-    Path jar = folder.resolve("own.jar");
-    try (FileSystem zip = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+    jar = folder.resolve("own.jar").toString();
+    try (FileSystem zip = FileSystems.newFileSystem(Path.of(jar), Map.of("create", "true"))) {
       Files.copy(folder.resolve("Own.class"), zip.getPath("Own.class"));
       Path services = Files.createDirectories(zip.getPath("META-INF/services"));
       Files.writeString(services.resolve(Service.class.getName()), "Own");
     }
-    return jar;
   }
 
   @Test
-  void everyNameThatNoReleaseHasReservedReachesTheStateMachine() throws IOException {
-    String jar = jar().toString();
+  void everyNameThatNoReleaseHasReservedReachesTheStateMachine() {
     CommandLine whole = RialtoMain.commandLine();
     assertThat(NAMES)
         .contains("orders", "transfers", "events", "price", "rules", "get-order")
@@ -149,5 +156,36 @@ public class MachineNamesTest {
       // Trading's own get-order would be a query.
       assertThat(help.toString()).as(name).contains("A command of the cluster's state machine");
     }
+  }
+
+  @Test
+  void theListingNamesCallForExactlyTheReservedNames() {
+    List<String> synopses = MachineVerbs.synopses(MachineJar.load(jar));
+
+    assertThat(synopses)
+        .filteredOn(synopsis -> synopsis.startsWith("call "))
+        .map(synopsis -> synopsis.split(" ", -1)[1])
+        .containsExactlyElementsOf(hidden().toList());
+    assertThat(printed("call")).contains(String.join(", ", synopses));
+  }
+
+  @Test
+  void theHelpAndErrorsOfAReservedNameNameCall() {
+    String hint = "for that of the state machine namesakes, use ./rialto call ";
+
+    assertThat(printed("watch", "app")).contains(hint + "watch");
+    assertThat(printed("users", "--help")).contains(hint + "users");
+    assertThat(printed("call", "watch", "--help")).contains("Usage: rialto call watch ");
+    assertThat(printed("call", "node", "--nothing")).contains("usage: ./rialto call node --help");
+    assertThat(printed("orders", "--nothing")).contains("usage: ./rialto orders --help");
+  }
+
+  private static String printed(String... words) {
+    StringWriter printed = new StringWriter();
+    PrintWriter writer = new PrintWriter(printed, true);
+    RialtoMain.execute(
+        RialtoMain.commandLineFor(words).setOut(writer).setErr(writer),
+        Stream.concat(Stream.of(words), Stream.of("--machine", jar)).toArray(String[]::new));
+    return printed.toString();
   }
 }

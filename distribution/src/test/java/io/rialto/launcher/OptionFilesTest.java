@@ -36,6 +36,7 @@ class OptionFilesTest {
     Files.writeString(folder.resolve("wide"), "--endpoints a:1\r\n", UTF_16);
     Files.writeString(folder.resolve("deposit"), "alice 5\n");
     Files.writeString(folder.resolve("call"), "bob --endpoints a:1\n");
+    Files.writeString(folder.resolve("fields"), "--field fills=next-price\n");
     Files.writeString(folder.resolve("empty"), "# nothing\n");
   }
 
@@ -51,6 +52,10 @@ class OptionFilesTest {
         "transfers deposit alice 5 --client-id @~missing",
         "transfers deposit alice 5 --client-id @~",
         "transfers deposit alice 5 --client-id=@~missing",
+        "make-transfer --field memo=@~word --field client_id=@~word",
+        "make-transfer id deposit 5 @~word --field x=1",
+        "set-rules 1 @~word",
+        "set-rules @~deposit",
         "add @~missing 5",
         "backup -- @~word",
         "console --environment @~word"
@@ -126,6 +131,11 @@ class OptionFilesTest {
     "price @~options -- ABC, price --endpoints a:1 -- ABC",
     "price @~options @~word, price --endpoints a:1 private",
     "price ABC --endpoints @~word, price ABC --endpoints private",
+    "make-transfer @~options --field memo=x, make-transfer --endpoints a:1 --field memo=x",
+    "make-transfer id @~deposit memo, make-transfer id alice 5 memo",
+    "settle-symbol @~deposit 7, settle-symbol alice 5 7",
+    "set-rules 1 @~options, set-rules 1 --endpoints a:1",
+    "set-rules @~fields, set-rules --field fills=next-price",
     "users add @@bob, users add @bob"
   })
   void anOptionFileIsRead(String typed, String meant) {

@@ -146,9 +146,17 @@ public final class PluggedAdapter implements MachineAdapter {
 
   @Override
   public Optional<String> fault(WatchRequest request) {
-    return request.getUsersCount() == 0
-        ? Optional.empty()
-        : Optional.of(isNotTrading() + ": watch all, and no user");
+    if (request.getUsersCount() == 0) {
+      return Optional.empty();
+    }
+    // A client that was given only endpoints does not know the schema.
+    boolean hasWatch =
+        plugged.contract().methods().stream()
+            .anyMatch(method -> method.name().equalsIgnoreCase("watch"));
+    return Optional.of(
+        isNotTrading()
+            + ": watch all, and no user"
+            + (hasWatch ? "; its own method is ./rialto call watch" : ""));
   }
 
   private Refusal signatureFault(MachineCall call) {
