@@ -468,6 +468,13 @@ class PageTest {
   }
 
   @Test
+  void anExportSaysWhyOlderActivityIsMissing() {
+    Object csv = page.evaluate("async () => (await import('/activity.js')).csv('ada', [], 'Hidden')");
+
+    assertThat(csv.toString().lines().skip(1)).containsExactly(",\"ada\",Omitted,,,,,\"Hidden\"");
+  }
+
+  @Test
   void whatANodeCallsItselfIsTextAndNothingElse() {
     node.status = leading("<img src=x onerror=alert(1)>").build();
     assertThat(page.locator("tbody th")).containsText("<img src=x");

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
@@ -291,6 +292,13 @@ public final class Archive implements AutoCloseable {
   public Optional<String> tryStore(StoreAddress address) {
     if (Path.of(address.url()).normalize().startsWith(dataDirectory.normalize())) {
       return Optional.of(address.url() + " is inside a node's data directory");
+    }
+    try (StateView view = machine.briefView()) {
+      // The log would refuse it too, but only after the store has been marked.
+      Optional<String> conflict = Retention.in(view).whyNoArchive(ArchiveState.in(view));
+      if (conflict.isPresent()) {
+        return conflict;
+      }
     }
     try (ObjectStore store = stores.openOnce(address)) {
       claim.take(store);

@@ -217,13 +217,20 @@ public final class AuditHistory {
   /**
    * Visits the access log from a log index on, in log order. It leaves out what is declared lost,
    * because the declaration is a later event of the same log. What the retention period has deleted
-   * is replaced by one event that says so.
+   * is replaced by one event that says so, in the name of who set the period.
    */
   public void accessEvents(long fromIndex, Consumer<AccessEvent> visitor) {
     if (lacksDeleted("", fromIndex, Long.MAX_VALUE)) {
-      long millis = Retention.in(view).deletedUpToMillis();
+      Retention retention = Retention.in(view);
       visitor.accept(
-          new AccessEvent(deletedUpTo(), millis, AccessEvent.Kind.ACCESS, "", "", 0, deletion()));
+          new AccessEvent(
+              deletedUpTo(),
+              retention.deletedUpToMillis(),
+              AccessEvent.Kind.ACCESS,
+              retention.deletedBy().actor(),
+              "",
+              0,
+              deletion()));
     }
     for (long end : Segments.ends(view, fromIndex, state.watermark())) {
       Segment segment = Segments.endingAt(view, end);

@@ -23,6 +23,7 @@ import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ReadLogRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.archive.ArchiveStatus;
 import io.rialto.proto.archive.GetArchiveRequest;
 import io.rialto.proto.archive.RetentionPolicy;
@@ -38,12 +39,14 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What readers get once alice's first deposit has expired. Her later ones, and bob's, have not. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -217,6 +220,16 @@ class RetainedHistoryTest {
     assertThat(status.getRetention().getSetting().getPeriodMillis()).isZero();
     assertThat(status.getRetention().getDeletedLogIndex()).isEqualTo(WATERMARK);
     assertThat(status.getRetention().getDeletedBy().getPeriodMillis()).isEqualTo(60_000);
+  }
+
+  @Test
+  void anArchiveIsRefusedBeforeItsStoreIsMarked(@TempDir Path store) {
+    ArchivePolicy policy =
+        ArchivePolicy.newBuilder().setTo(store.toString()).setAfterMillis(1_000).build();
+
+    assertThat(client.access().call(ArchiveGrpc.getSetArchiveMethod(), policy).getMessage())
+        .contains("cannot have an archive");
+    assertThat(store).isEmptyDirectory();
   }
 
   @Test

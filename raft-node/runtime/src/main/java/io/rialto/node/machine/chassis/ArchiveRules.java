@@ -3,6 +3,7 @@ package io.rialto.node.machine.chassis;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Moves the archive's watermark, after every voter has confirmed a segment or for the {@link
@@ -24,14 +25,9 @@ final class ArchiveRules {
     if (policy.afterMillis() == 0 && state.stores.isEmpty()) {
       return Answer.done();
     }
-    if (policy.afterMillis() > 0 && state.deletedUpTo() > 0) {
-      return Answer.rejected(
-          Outcome.RULE_FAILED,
-          "a retention period has deleted events, so this cluster cannot have an archive");
-    }
-    if (policy.afterMillis() > 0 && Retention.in(rows).isOn()) {
-      return Answer.rejected(
-          Outcome.RULE_FAILED, "this cluster has a retention period: `archive retention off`");
+    Optional<String> conflict = Retention.in(rows).whyNoArchive(state);
+    if (policy.afterMillis() > 0 && conflict.isPresent()) {
+      return Answer.rejected(Outcome.RULE_FAILED, conflict.get());
     }
     if (policy.afterMillis() > 0 && !state.stores.contains(policy.store())) {
       if (state.stores.size() == ChassisLimits.ARCHIVE_STORES_MAX) {

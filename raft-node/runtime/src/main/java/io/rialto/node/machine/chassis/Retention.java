@@ -6,6 +6,7 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The audit log's retention period and its progress: one row, since storage format 10, absent until
@@ -77,6 +78,17 @@ public final class Retention {
 
   public boolean isOn() {
     return setting.periodMillis > 0;
+  }
+
+  /** Returns why the cluster cannot have an archive, if so. */
+  public Optional<String> whyNoArchive(ArchiveState archive) {
+    if (archive.deletedUpTo() > 0) {
+      return Optional.of(
+          "a retention period has deleted events, so this cluster cannot have an archive");
+    }
+    return isOn()
+        ? Optional.of("this cluster has a retention period: `archive retention off`")
+        : Optional.empty();
   }
 
   /** The latest one. */

@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { logTime, mayTrade } from "./account.js";
 import { cents, money, moneyOfCents } from "./amounts.js";
-import { Archived, DELETED_NOTICE, auditLog, auditLogAddress } from "./audit-log.js";
+import { Archived, auditLog, auditLogAddress } from "./audit-log.js";
 import { download, textCell } from "./csv.js";
 import { whole } from "./figures.js";
 import { moment } from "./profit.js";
@@ -21,14 +21,14 @@ let pageNumber = 0;
 const priceOf = ({ kind, shares, amount }) =>
   shares > 0 && (kind === "Bought" || kind === "Sold") ? moneyOfCents(BigInt(cents(amount)) / BigInt(shares)) : "";
 
-/** @param {string} user @param {Entry[]} entries @param {boolean} isCut whether older ones are deleted */
-export function csv(user, entries, isCut = false) {
+/** @param {string} user @param {Entry[]} entries @param {string} notice why older ones are missing, or empty */
+export function csv(user, entries, notice = "") {
   const lines = entries.map((entry) => {
     const { time, kind, symbol, shares, amount, detail } = entry;
     const figures = [shares || "", priceOf(entry).replaceAll(",", ""), amount];
     return [new Date(time).toISOString(), textCell(user), kind, textCell(symbol), ...figures, textCell(detail)].join(",");
   });
-  if (isCut) lines.unshift(`,${textCell(user)},Omitted,,,,,${DELETED_NOTICE}`);
+  if (notice) lines.unshift(`,${textCell(user)},Omitted,,,,,${textCell(notice)}`);
   return ["time,account,activity,symbol,shares,price,amount,detail", ...lines, ""].join("\r\n");
 }
 
@@ -36,8 +36,8 @@ async function exportCsv() {
   const log = auditLog();
   say("export", "Exporting…");
   try {
-    const { entries, isCut } = await log.all();
-    download("activity.csv", csv(log.user, entries, isCut));
+    const { entries, notice } = await log.all();
+    download("activity.csv", csv(log.user, entries, notice));
   } catch (failure) {
     say("export", `Nothing was exported. ${failure instanceof Archived ? failure.message : "The activity cannot be read now"}.`);
     return;

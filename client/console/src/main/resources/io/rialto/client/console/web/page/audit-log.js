@@ -14,7 +14,7 @@ const QUIET_FAILURES = 2;
 const UPGRADE_LOOK_MILLIS = 5_000;
 const READ_MILLIS = 60_000;
 
-export const DELETED_NOTICE = "Older activity has been deleted by the retention period.";
+const DELETED_NOTICE = "Older activity has been deleted by the retention period.";
 
 /** More XML than this at once would stall the page. */
 const CHARACTERS_MAX = 30_000_000;
@@ -157,12 +157,12 @@ class AuditLog {
     this.entries = entriesOf(events);
   }
 
-  /** All of it, read apart from what is shown. */
+  /** All of it, read apart from what is shown. The notice says why older entries are missing, if any are. */
   async all() {
     const whole = new AuditLog(this.user);
     whole.from = this.#upTo + 1;
     while (whole.from > 0) await whole.#readOlder(EXPORT_LOG_ENTRIES);
-    return { entries: whole.entries, isCut: whole.notice === DELETED_NOTICE };
+    return { entries: whole.entries, notice: whole.notice };
   }
 }
 
