@@ -285,7 +285,8 @@ final class MachineVerb implements Callable<Integer> {
                   + (reply.getDuplicate() ? " before" : "")
                   + ", at log index "
                   + reply.getLogIndex();
-          case REJECTED -> console.bad("rejected") + ", " + reply.getMessage() + reason;
+          case REJECTED ->
+              console.bad("rejected") + ", " + MessageWords.escaped(reply.getMessage() + reason);
           case RETRY -> console.doubtful("nothing happened") + ", " + reply.getMessage();
           case UNKNOWN ->
               console.doubtful("unknown") + ", " + reply.getMessage() + "; " + adviceIfUnknown;

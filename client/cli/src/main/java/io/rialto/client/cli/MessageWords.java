@@ -7,6 +7,7 @@ import io.rialto.proto.shape.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class MessageWords {
   private static final String CENTS = "_cents";
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
   private MessageWords() {}
 
@@ -148,6 +150,14 @@ final class MessageWords {
         TextFormat.printer()
             .escapingNonAscii(false)
             .printFieldToString(field, field.isRepeated() ? List.of(value) : value);
-    return line.substring(line.indexOf(':') + 1).strip();
+    return escaped(line.substring(line.indexOf(':') + 1).strip());
+  }
+
+  /** Escapes control characters, so that another user's text cannot drive the terminal. */
+  static String escaped(String text) {
+    return CONTROL
+        .matcher(text)
+        .replaceAll(
+            found -> String.format(Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0)));
   }
 }

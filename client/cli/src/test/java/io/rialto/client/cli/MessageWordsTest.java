@@ -30,6 +30,13 @@ class MessageWordsTest {
     }
   }
 
+  @Test
+  void controlCharactersAreShownAsEscapes() {
+    StandingOrder order = StandingOrder.newBuilder().setSymbol("\033[31m\n\233").build();
+
+    assertThat(MessageWords.lines(order).get(0)).startsWith("symbol \"\\u001b[31m\\n\\u009b\"");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "many", "1.5", "1,000", "99999999999999999999"})
   void whatIsNoNumberIsRefusedByName(String typed) {

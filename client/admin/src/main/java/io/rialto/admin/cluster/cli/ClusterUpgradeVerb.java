@@ -68,6 +68,10 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
       SchemaComparison schema = orders.compareSchemas();
       if (!schema.isCompatible() && !accepts(schema, error, Terminal.isConversation(), System.in)) {
         error.println("cluster upgrade: nothing was changed");
+        if (!schema.changes().isEmpty()) {
+          error.println(
+              "Put the previous jar back: subcommands and gateways read their schema from that file, and would read and write wrong fields.");
+        }
         return ExitCodes.FAILED;
       }
       UpgradeRowsReply upgraded = orders.upgradeRows(schema.digest());
