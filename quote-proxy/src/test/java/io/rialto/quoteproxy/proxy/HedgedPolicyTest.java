@@ -1,12 +1,14 @@
 package io.rialto.quoteproxy.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.SpeedPolicy;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.ScriptedSource;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,11 @@ class HedgedPolicyTest {
 
       assertThat(proxy.quote("ZZZ", "joe").getPriceCents()).isEqualTo(1_234);
 
-      QuoteProxyStatus after = proxy.status();
+      // A win is counted after its price has been passed on.
+      QuoteProxyStatus after =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(proxy::status, status -> status.getHedgesWon() > before.getHedgesWon());
       assertThat(after.getHedges()).isEqualTo(before.getHedges() + 1);
       assertThat(after.getHedgesWon()).isEqualTo(before.getHedgesWon() + 1);
       assertThat(after.getHits()).isEqualTo(before.getHits() + 2).isEqualTo(source.hits());

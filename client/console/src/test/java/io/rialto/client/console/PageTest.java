@@ -469,7 +469,8 @@ class PageTest {
 
   @Test
   void anExportSaysWhyOlderActivityIsMissing() {
-    Object csv = page.evaluate("async () => (await import('/activity.js')).csv('ada', [], 'Hidden')");
+    Object csv =
+        page.evaluate("async () => (await import('/activity.js')).csv('ada', [], 'Hidden')");
 
     assertThat(csv.toString().lines().skip(1)).containsExactly(",\"ada\",Omitted,,,,,\"Hidden\"");
   }
