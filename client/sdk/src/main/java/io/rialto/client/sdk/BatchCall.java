@@ -38,7 +38,7 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
   }
 
   void start(String endpoint) {
-    CallBatch.Builder batch = CallBatch.newBuilder();
+    CallBatch.Builder batch = CallBatch.newBuilder().setAcceptsMore(true);
     long millis = wires.pace().attemptMax();
     for (Attempt<?> attempt : open.values()) {
       millis = Math.min(millis, attempt.millisLeft().getAsLong());
@@ -62,7 +62,15 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
   }
 
   @Override
-  public void onMessage(BatchedResult result) {
+  public void onMessage(BatchedResult first) {
+    if (open.containsKey(first.getPosition()) && open.get(first.getPosition()).isCommand()) {
+      wires.loop().guarded(() -> wires.setRoomAtLeader(first.getHasRoom())).run();
+    }
+    end(first);
+    first.getMoreList().forEach(this::end);
+  }
+
+  private void end(BatchedResult result) {
     Attempt<?> attempt = open.get(result.getPosition());
     if (attempt != null) {
       end(attempt, result);

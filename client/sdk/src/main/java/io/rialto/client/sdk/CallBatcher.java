@@ -55,6 +55,10 @@ final class CallBatcher {
       return method.getFullMethodName();
     }
 
+    boolean isCommand() {
+      return method.equals(TradingGrpc.getExecuteMethod());
+    }
+
     /** Runs {@code answered} before the caller learns the answer. */
     void alone(Runnable answered) {
       sendAlone.accept(
@@ -85,26 +89,33 @@ final class CallBatcher {
         || attempt.request().getSerializedSize() + attempt.token().length() > CALL_BYTES_MAX
         || wires.now() - restUntilNanos < 0) {
       attempt.alone(() -> {});
+      if (attempt.isCommand()) {
+        wires.setRoomAtLeader(false);
+      }
       return;
     }
     held.add(attempt);
     long holdMillis = HOLD_MILLIS_MAX - (wires.now() - sentNanos) / Wires.NANOS_PER_MILLI;
-    if (isLatestSendAnswered
-        || holdMillis <= 0
-        || unanswered < UNANSWERED_FEW
-        || held.size() == CALLS_MAX) {
+    if (unanswered < UNANSWERED_FEW || held.size() == CALLS_MAX) {
       sendHeld();
     } else if (held.size() == 1) {
-      long send = sends;
-      wires
-          .loop()
-          .after(
-              holdMillis,
-              () -> {
-                if (send == sends) {
-                  sendHeld();
-                }
-              });
+      sendAfter(isLatestSendAnswered ? 0 : holdMillis);
+    }
+  }
+
+  /** Even without a wait, the calls that the loop has queued by now can still join. */
+  private void sendAfter(long millis) {
+    long send = sends;
+    Runnable unlessSent =
+        () -> {
+          if (send == sends) {
+            sendHeld();
+          }
+        };
+    if (millis > 0) {
+      wires.loop().after(millis, unlessSent);
+    } else {
+      wires.loop().execute(unlessSent);
     }
   }
 
@@ -127,9 +138,11 @@ final class CallBatcher {
 
   private void answered(long send) {
     unanswered--;
-    if (send == sends) {
+    if (send == sends && !isLatestSendAnswered) {
       isLatestSendAnswered = true;
-      sendHeld();
+      if (!held.isEmpty()) {
+        sendAfter(0);
+      }
     }
   }
 

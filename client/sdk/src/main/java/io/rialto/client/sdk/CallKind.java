@@ -14,8 +14,8 @@ import io.rialto.proto.trading.QueryRequest;
  * @param sentMax how many may be at the nodes at once
  */
 record CallKind(String name, int sentMax) {
-  private static final CallKind ORDERS = new CallKind("orders", ClientLimits.COMMANDS_SENT_MAX);
-  private static final CallKind COMMANDS = new CallKind("commands", ClientLimits.COMMANDS_SENT_MAX);
+  static final CallKind ORDERS = new CallKind("orders", ClientLimits.COMMANDS_SENT_MAX);
+  static final CallKind COMMANDS = new CallKind("commands", ClientLimits.COMMANDS_SENT_MAX);
   private static final CallKind WAITS = new CallKind("waits", ClientLimits.WAITS_SENT_MAX);
 
   /** A gateway's calls are those of many users, so a node's limits per user do not bound them. */

@@ -5,37 +5,61 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Queue;
+import java.util.TreeSet;
 
 /**
  * Bounds the calls of one {@link CallKind} that are at the nodes. The others wait here, where no
  * attempt's time runs. Loop thread only.
  *
- * <p>At a node, all commands of a user wait behind that user's order. So users take turns, and none
- * gets more slots than it leaves free. Calls with an empty user can take all.
+ * <p>At a node, all commands of a user wait behind that user's order. So a free slot goes to the
+ * user who holds the fewest, and none gets more slots than it leaves free. Calls with an empty user
+ * can take all.
  */
 final class CallQueue {
   private static final long EXPIRY_CHECK_MILLIS = 100;
 
   private record Waiter(long expiryNanos, Runnable admit, Runnable expire) {}
 
-  private static final class Line {
+  private static final class Line implements Comparable<Line> {
     final String user;
     final Queue<Waiter> waiters = new ArrayDeque<>(1);
     int slots;
 
+    /** Those of its slots that it held when the queue shrank. They keep nobody else waiting. */
+    int uncounted;
+
+    /** Orders lines of equal rank: the one that has waited longest comes first. */
+    long ticket;
+
     Line(String user) {
       this.user = user;
+    }
+
+    /** It may take a slot while more than so many are free. */
+    int rank() {
+      return user.isEmpty() ? 0 : slots;
+    }
+
+    @Override
+    public int compareTo(Line other) {
+      return rank() == other.rank()
+          ? Long.compare(ticket, other.ticket)
+          : Integer.compare(rank(), other.rank());
     }
   }
 
   private final Wires wires;
   private final Map<String, Line> lines = new HashMap<>();
 
-  /** The lines that have waiters. */
-  private final Queue<Line> turns = new ArrayDeque<>();
+  /** The lines that have waiters. If the first cannot take a slot, none can. */
+  private final NavigableSet<Line> turns = new TreeSet<>();
 
+  private long tickets;
+  private int slots;
   private int freeSlots;
+
   private boolean isAdmitting;
   private boolean isChecking;
 
@@ -44,7 +68,20 @@ final class CallQueue {
 
   CallQueue(Wires wires, int slots) {
     this.wires = wires;
+    this.slots = slots;
     freeSlots = slots;
+  }
+
+  void resize(int newSlots) {
+    if (newSlots != slots && !wires.isClosed()) {
+      freeSlots = newSlots;
+      for (Line line : lines.values()) {
+        line.uncounted = newSlots < slots ? line.slots : 0;
+        freeSlots -= line.slots - line.uncounted;
+      }
+      slots = newSlots;
+      admitInTurn();
+    }
   }
 
   /** If this fails, {@link #await} must follow. */
@@ -60,6 +97,7 @@ final class CallQueue {
   void await(String user, long millis, Runnable admit, Runnable expire) {
     Line line = lines.get(user);
     if (line.waiters.isEmpty()) {
+      line.ticket = tickets++;
       turns.add(line);
     }
     line.waiters.add(new Waiter(wires.now() + millis * Wires.NANOS_PER_MILLI, admit, expire));
@@ -73,36 +111,41 @@ final class CallQueue {
       return;
     }
     Line line = lines.get(user);
+    boolean isWaiting = !line.waiters.isEmpty() && turns.remove(line);
     line.slots--;
-    freeSlots++;
-    forgetIfIdle(line);
-    // A call that ends as it is admitted comes here from within that loop.
-    if (!isAdmitting) {
-      isAdmitting = true;
-      admitInTurn();
-      isAdmitting = false;
+    if (line.uncounted > 0) {
+      line.uncounted--;
+    } else {
+      freeSlots++;
     }
+    if (isWaiting) {
+      turns.add(line);
+    }
+    forgetIfIdle(line);
+    admitInTurn();
   }
 
   private void admitInTurn() {
-    int passed = 0;
-    while (freeSlots > 0 && passed < turns.size()) {
-      Line line = turns.remove();
-      Waiter admitted = take(line) ? line.waiters.remove() : null;
+    // A call that ends as it is admitted comes here from within the loop.
+    if (isAdmitting) {
+      return;
+    }
+    isAdmitting = true;
+    while (!turns.isEmpty() && freeSlots > turns.first().rank()) {
+      Line line = turns.pollFirst();
+      take(line);
+      Waiter admitted = line.waiters.remove();
       if (!line.waiters.isEmpty()) {
+        line.ticket = tickets++;
         turns.add(line);
       }
-      if (admitted == null) {
-        passed++;
-      } else {
-        passed = 0;
-        wires.loop().guarded(admitted.admit()).run();
-      }
+      wires.loop().guarded(admitted.admit()).run();
     }
+    isAdmitting = false;
   }
 
   private boolean take(Line line) {
-    if (freeSlots <= (line.user.isEmpty() ? 0 : line.slots)) {
+    if (freeSlots <= line.rank()) {
       return false;
     }
     line.slots++;

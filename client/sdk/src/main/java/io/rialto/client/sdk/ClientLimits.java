@@ -16,6 +16,9 @@ final class ClientLimits {
   /** Orders at the nodes at once, and as many other trading commands; what a follower forwards. */
   static final int COMMANDS_SENT_MAX = 1_024;
 
+  /** The same while the leader says that it has room: enough to fill two log entries. */
+  static final int COMMANDS_SENT_TO_LEADER_MAX = 8_192;
+
   /** Long polls at the nodes at once; what a node holds. */
   static final int WAITS_SENT_MAX = 3_072;
 

@@ -241,6 +241,9 @@ final class RetryingCall<Q, R> {
                   whenAnswered));
     } else {
       send(endpoint, asked, whenAnswered);
+      if (asked instanceof ExecuteRequest) {
+        wires.setRoomAtLeader(false);
+      }
     }
   }
 
@@ -322,6 +325,9 @@ final class RetryingCall<Q, R> {
       }
       failed(endpoint, answer);
       return;
+    }
+    if (asked instanceof ExecuteRequest && !answer.leader().isEmpty()) {
+      wires.setRoomAtLeader(false);
     }
     wires.routes().forwarded(endpoint, answer.leader(), () -> wires.ring().hint(answer.leader()));
     RefusalNote note = reading.of(answer.reply());

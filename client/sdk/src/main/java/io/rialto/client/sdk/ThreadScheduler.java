@@ -1,6 +1,8 @@
 package io.rialto.client.sdk;
 
 import io.grpc.Deadline;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,17 @@ final class ThreadScheduler implements Scheduler {
   private final String name = "rialto-client-" + NUMBER.incrementAndGet();
   private final Set<Thread> callbackThreads = ConcurrentHashMap.newKeySet();
   private volatile ThreadPoolExecutor callbacks;
+
+  /** Tasks for the loop, which share one place in its costly queue of timers. Guarded by this. */
+  private List<Runnable> inbox = new ArrayList<>();
+
+  /**
+   * The loop's thread while it runs a task of the inbox. Other threads never find themselves here.
+   */
+  private Thread inTask;
+
+  /** Callbacks wait for that task's end, so that the results of a batch share one wake-up. */
+  private final List<Runnable> afterTask = new ArrayList<>();
 
   ThreadScheduler() {
     this(new ScheduledThreadPoolExecutor(1));
@@ -86,7 +99,32 @@ final class ThreadScheduler implements Scheduler {
    */
   @Override
   public synchronized void execute(Runnable task) {
-    loop.execute(task);
+    if (inbox.isEmpty() || loop.isShutdown()) {
+      loop.execute(this::runInbox);
+    }
+    inbox.add(task);
+  }
+
+  private void runInbox() {
+    List<Runnable> tasks;
+    synchronized (this) {
+      tasks = inbox;
+      inbox = new ArrayList<>();
+    }
+    for (Runnable task : tasks) {
+      inTask = Thread.currentThread();
+      try {
+        task.run();
+      } finally {
+        endTask();
+      }
+    }
+  }
+
+  private void endTask() {
+    inTask = null;
+    afterTask.forEach(this::executeCallbacks);
+    afterTask.clear();
   }
 
   @Override
@@ -98,7 +136,11 @@ final class ThreadScheduler implements Scheduler {
 
   @Override
   public void executeCallbacks(Runnable task) {
-    callbacks.execute(task);
+    if (Thread.currentThread().equals(inTask)) {
+      afterTask.add(task);
+    } else {
+      callbacks.execute(task);
+    }
   }
 
   @Override
@@ -137,6 +179,10 @@ final class ThreadScheduler implements Scheduler {
 
   @Override
   public synchronized void shutdown() {
+    if (Thread.currentThread().equals(inTask)) {
+      // Later they would be rejected, and so run on the loop.
+      endTask();
+    }
     callbacks.shutdown();
     loop.shutdown();
   }

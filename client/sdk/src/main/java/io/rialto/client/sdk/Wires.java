@@ -163,6 +163,16 @@ final class Wires {
         kind, first -> new CallQueue(new Wires(this, "", null), kind.sentMax()));
   }
 
+  /**
+   * Sets how many trading commands may be at the nodes. There is no room for more while they are
+   * forwarded, or travel without batches, which would use up the connections. On the loop.
+   */
+  void setRoomAtLeader(boolean hasRoom) {
+    int slots = hasRoom ? ClientLimits.COMMANDS_SENT_TO_LEADER_MAX : ClientLimits.COMMANDS_SENT_MAX;
+    queueOf(CallKind.ORDERS).resize(slots);
+    queueOf(CallKind.COMMANDS).resize(slots);
+  }
+
   /** The token of a call that is sent now; null if it must wait for a login. On the loop. */
   String token() {
     return isGateway() ? token : identity.token();

@@ -126,6 +126,38 @@ class BurstsTest {
   }
 
   @Test
+  void moreCommandsAreSentOnlyWhileTheLeaderHasRoom() {
+    int largeShare = ClientLimits.COMMANDS_SENT_TO_LEADER_MAX / 2;
+    send(DEPOSIT, SHARE + largeShare + 2 * SHARE);
+
+    leader.hasRoom = true;
+    leader.answerAll(OK);
+    clock.advance(Duration.ofMillis(CallBatcher.HOLD_MILLIS_MAX));
+    assertThat(leader.commands).hasSize(largeShare);
+
+    leader.hasRoom = false;
+    leader.answerAll(OK);
+    clock.advance(Duration.ofMillis(CallBatcher.HOLD_MILLIS_MAX));
+    assertThat(leader.commands).hasSize(SHARE);
+  }
+
+  @Test
+  void commandsFromBeforeTheLeaderRanOutOfRoomHoldUpNoOtherUser() {
+    leader.hasRoom = true;
+    send(DEPOSIT, ClientLimits.COMMANDS_SENT_TO_LEADER_MAX);
+    leader.answerAll(OK);
+    leader.hasRoom = false;
+    leader.commands.removeLast().accept(OK);
+    clock.advance(Duration.ofMillis(CallBatcher.HOLD_MILLIS_MAX));
+    int stuck = leader.commands.size();
+
+    send(DEPOSIT.toBuilder().setUser("bob").build(), SHARE);
+
+    assertThat(stuck).isGreaterThan(ClientLimits.COMMANDS_SENT_MAX);
+    assertThat(leader.commands).hasSize(stuck + SHARE);
+  }
+
+  @Test
   void callsThatAreToldToPauseMakeRoom() {
     send(ORDER, SHARE + 1);
 

@@ -89,6 +89,16 @@ class CallBatcherTest implements InMemoryServer {
   }
 
   @Test
+  void oneMessageCanEndSeveralCalls() {
+    clock.advance(HOLD);
+    latestBatch.onNext(result(1, 78).addMore(result(0, 79)).build());
+
+    assertThat(batches.get(0).getAcceptsMore()).isTrue();
+    assertThat(Stream.of("a", "b").map(id -> results.get(id).reply().getLogIndex()))
+        .containsExactly(79L, 78L);
+  }
+
+  @Test
   void aFullBatchLeavesAtOnce() {
     IntStream.range(0, CallBatcher.CALLS_MAX).forEach(number -> send("n" + number, DEADLINE));
 
@@ -151,11 +161,13 @@ class CallBatcherTest implements InMemoryServer {
   }
 
   private void answer(int position) {
-    latestBatch.onNext(
-        BatchedResult.newBuilder()
-            .setPosition(position)
-            .setReply(Reply.newBuilder().setLogIndex(77).build().toByteString())
-            .build());
+    latestBatch.onNext(result(position, 77).build());
+  }
+
+  private static BatchedResult.Builder result(int position, long logIndex) {
+    return BatchedResult.newBuilder()
+        .setPosition(position)
+        .setReply(Reply.newBuilder().setLogIndex(logIndex).build().toByteString());
   }
 
   private void send(String id, Duration deadline) {

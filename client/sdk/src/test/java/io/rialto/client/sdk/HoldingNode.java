@@ -28,6 +28,7 @@ final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryS
   final Deque<Consumer<QueryReply>> queries = new ArrayDeque<>();
   final List<CallBatch> batches = new ArrayList<>();
   boolean takesBatches = true;
+  boolean hasRoom;
   LongSupplier leaderStableMillis = () -> 0;
   private final String endpoint;
 
@@ -92,7 +93,7 @@ final class HoldingNode extends TradingGrpc.TradingImplBase implements InMemoryS
         BatchedResult.Builder result = BatchedResult.newBuilder().setPosition(position);
         commands.add(
             reply -> {
-              out.onNext(result.setReply(reply.toByteString()).build());
+              out.onNext(result.setReply(reply.toByteString()).setHasRoom(hasRoom).build());
               if (open.decrementAndGet() == 0) {
                 out.onCompleted();
               }

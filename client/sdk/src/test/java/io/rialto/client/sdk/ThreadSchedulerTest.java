@@ -3,7 +3,9 @@ package io.rialto.client.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,21 @@ class ThreadSchedulerTest {
       }
       return answer;
     }
+  }
+
+  /** On the loop, a continuation that blocks would strand the tasks behind it. */
+  @Test
+  void aCallbackFromTheTaskThatShutsDownStillRunsOnItsOwnThread() throws Exception {
+    ThreadScheduler scheduler = new ThreadScheduler();
+    CompletableFuture<Boolean> isOnItsThread = new CompletableFuture<>();
+
+    scheduler.execute(
+        () -> {
+          scheduler.executeCallbacks(() -> isOnItsThread.complete(scheduler.isCallbackThread()));
+          scheduler.shutdown();
+        });
+
+    assertThat(isOnItsThread.get(1, TimeUnit.MINUTES)).isTrue();
   }
 
   /** Else a read, a resolve or a second close that races with close would never return. */

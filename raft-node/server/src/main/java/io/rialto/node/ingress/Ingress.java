@@ -130,7 +130,7 @@ public final class Ingress implements AutoCloseable {
     services.add(new ApiKeyService(machine, access.operations(), reads, readThreads));
     services.add(new ArchiveService(archive, reporter, access.operations(), scans, readThreads));
     services.add(new PeerService(machine, sequencer, leaders, options.clock(), access.hashing()));
-    port.serve(peers, access, services);
+    port.serve(peers, access, services, trading);
   }
 
   /**

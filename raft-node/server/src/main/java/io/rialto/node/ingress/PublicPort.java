@@ -11,6 +11,7 @@ import io.rialto.metrics.GrpcConnections;
 import io.rialto.metrics.ProcessResources;
 import io.rialto.node.ingress.auth.AccessControl;
 import io.rialto.node.ingress.batch.BatchService;
+import io.rialto.node.ingress.batch.CommandIntake;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.CountedCall;
@@ -97,7 +98,8 @@ public final class PublicPort {
   }
 
   /** Sets what it serves beside health and reflection; once, before the start. */
-  void serve(Peers peers, AccessControl access, List<BindableService> services) {
+  void serve(
+      Peers peers, AccessControl access, List<BindableService> services, CommandIntake commands) {
     ReplicatedMachine machine = peers.machine();
     Forwarding forwarding =
         new Forwarding(
@@ -124,7 +126,7 @@ public final class PublicPort {
     List<ServerServiceDefinition> guarded = services.stream().map(policy::guard).toList();
     builder.addServices(guarded);
     Stream.of(
-            new BatchService(guarded),
+            new BatchService(guarded, policy, commands),
             health.getHealthService(),
             ProtoReflectionServiceV1.newInstance())
         .map(policy::guard)

@@ -9,6 +9,7 @@ import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.batch.CommandIntake;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.reads.AuditDump;
 import io.rialto.node.ingress.reads.ReadCaller;
@@ -60,12 +61,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The public trading service, as trading.proto has it. No method of it blocks. */
-final class TradingService extends TradingGrpc.TradingImplBase {
+final class TradingService extends TradingGrpc.TradingImplBase implements CommandIntake {
   private static final Logger LOG = LoggerFactory.getLogger(TradingService.class);
 
   private final ReplicatedMachine machine;
@@ -157,7 +159,14 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   @Override
   public void execute(ExecuteRequest request, StreamObserver<Reply> out) {
-    Identity identity = Authentication.identity();
+    Waiting admitted = admit(Authentication.identity(), request, onlyReply(out));
+    if (admitted != null) {
+      submit(List.of(admitted));
+    }
+  }
+
+  @Override
+  public Waiting admit(Identity identity, ExecuteRequest request, Consumer<Reply> out) {
     Refusal malformed = Operations.fault(request);
     Refusal fault = malformed == null ? adapter.fault(request.getCommand()) : malformed;
     String warning = fault == null ? adapter.warning(request.getCommand(), identity) : "";
@@ -166,15 +175,21 @@ final class TradingService extends TradingGrpc.TradingImplBase {
             out, result -> withWarning(adapter.reply(result), warning), Replies::reply);
     if (malformed != null) {
       replyTo.refused(malformed);
-      return;
+      return null;
     }
-    Waiting admitted =
-        fault == null
-            ? gate.admit(identity, request, replyTo)
-            : gate.turnAway(identity, request, fault, replyTo);
-    if (admitted != null) {
-      sequencer.accept(List.of(admitted), false, Timeouts.ofCall());
-    }
+    return fault == null
+        ? gate.admit(identity, request, replyTo)
+        : gate.turnAway(identity, request, fault, replyTo);
+  }
+
+  @Override
+  public void submit(List<Waiting> admitted) {
+    sequencer.accept(admitted, false, Timeouts.ofCall());
+  }
+
+  @Override
+  public void flushLater(Responder.Outbox outbox) {
+    responder.flushLater(outbox);
   }
 
   private static Reply withWarning(Reply reply, String warning) {
@@ -294,32 +309,33 @@ final class TradingService extends TradingGrpc.TradingImplBase {
             });
   }
 
-  /** The answer to a call that has one. */
-  private static final class UnaryReply<M> implements ReplyTo {
-    private final StreamObserver<M> out;
-    private final Function<Result, M> ofResult;
-    private final Function<Refusal, M> ofRefusal;
+  private static <M> Consumer<M> onlyReply(StreamObserver<M> out) {
+    // With a handler set, an answer to a caller who has hung up is dropped without an error.
+    ((ServerCallStreamObserver<M>) out)
+        .setOnCancelHandler(() -> LOG.debug("a caller hung up before the answer"));
+    return reply -> {
+      out.onNext(reply);
+      out.onCompleted();
+    };
+  }
 
+  /** The answer to a call that has one. */
+  private record UnaryReply<M>(
+      Consumer<M> out, Function<Result, M> ofResult, Function<Refusal, M> ofRefusal)
+      implements ReplyTo {
     UnaryReply(
         StreamObserver<M> out, Function<Result, M> ofResult, Function<Refusal, M> ofRefusal) {
-      this.out = out;
-      this.ofResult = ofResult;
-      this.ofRefusal = ofRefusal;
-      // With a handler set, an answer to a caller who has hung up is dropped without an error.
-      ((ServerCallStreamObserver<M>) out)
-          .setOnCancelHandler(() -> LOG.debug("a caller hung up before the answer"));
+      this(onlyReply(out), ofResult, ofRefusal);
     }
 
     @Override
     public void settled(Result result) {
-      out.onNext(ofResult.apply(result));
-      out.onCompleted();
+      out.accept(ofResult.apply(result));
     }
 
     @Override
     public void refused(Refusal refusal) {
-      out.onNext(ofRefusal.apply(refusal));
-      out.onCompleted();
+      out.accept(ofRefusal.apply(refusal));
     }
   }
 }

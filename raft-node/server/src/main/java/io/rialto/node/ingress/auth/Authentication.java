@@ -22,6 +22,7 @@ import io.rialto.proto.access.AccessGrpc;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -195,10 +196,7 @@ public final class Authentication {
       if (!isStateBelieved && token == null && identity.refusal() == null) {
         identity = Identity.UNKNOWN;
       }
-      if (identity.loggedIn() != null
-          && identity.loggedIn().logIn().isUseWorthNoting(view.applied().logTimeMillis())) {
-        notes.used(token);
-      }
+      noteUse(identity, view);
     } catch (NotOpenException starting) {
       if (token != null || isAboutUsers(call)) {
         return refusals.refuse(call, Refusal.unavailable(starting.getMessage()));
@@ -220,6 +218,30 @@ public final class Authentication {
         call,
         headers,
         next);
+  }
+
+  private void noteUse(Identity identity, StateView view) {
+    if (identity.loggedIn() != null
+        && identity.loggedIn().logIn().isUseWorthNoting(view.applied().logTimeMillis())) {
+      notes.used(identity.token());
+    }
+  }
+
+  /**
+   * Returns who shows a token, or "" for none, if this node leads and accepts it. Otherwise {@link
+   * #authenticate} has to wait, or to say why not.
+   */
+  public Optional<Identity> acceptedAtLeader(String token) {
+    if (!machine.leadership().leading() || !machine.hasCaughtUp()) {
+      return Optional.empty();
+    }
+    try (StateView view = machine.briefView()) {
+      Identity identity = Identity.in(view, token.isEmpty() ? null : Token.parse(token));
+      noteUse(identity, view);
+      return identity.refusal() == null ? Optional.of(identity) : Optional.empty();
+    } catch (IllegalArgumentException | NotOpenException refusedThere) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isAboutUsers(ServerCall<?, ?> call) {

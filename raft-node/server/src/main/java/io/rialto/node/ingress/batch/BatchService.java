@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.rialto.node.ingress.policy.PolicyInterceptor;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.batch.BatchedRequest;
@@ -19,10 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Serves batch.proto. It grants nothing: each call goes to the handler that would get it alone. */
+/** Serves batch.proto. It grants nothing: each call gets what it would get alone. */
 public final class BatchService implements BindableService {
 
   private static final List<String> METHODS =
@@ -35,9 +35,14 @@ public final class BatchService implements BindableService {
           .toList();
 
   private final Map<String, ServerMethodDefinition<?, ?>> handlers = new HashMap<>();
+  private final PolicyInterceptor policy;
+  private final CommandIntake intake;
 
   /** The services must be behind the policy already. */
-  public BatchService(List<ServerServiceDefinition> guarded) {
+  public BatchService(
+      List<ServerServiceDefinition> guarded, PolicyInterceptor policy, CommandIntake intake) {
+    this.policy = policy;
+    this.intake = intake;
     for (ServerServiceDefinition service : guarded) {
       service
           .getMethods()
@@ -72,7 +77,7 @@ public final class BatchService implements BindableService {
   private final class Batch extends ServerCall.Listener<CallBatch> {
     private final ServerCall<CallBatch, BatchedResult> out;
     private final List<ServerCall.Listener<?>> started = new ArrayList<>();
-    private final AtomicInteger unanswered = new AtomicInteger();
+    private Runnable cancelCommands = () -> {};
     private boolean hasRequest;
 
     Batch(ServerCall<CallBatch, BatchedResult> out) {
@@ -82,24 +87,26 @@ public final class BatchService implements BindableService {
     @Override
     public void onMessage(CallBatch batch) {
       hasRequest = true;
-      fault(batch).ifPresentOrElse(this::refuse, () -> start(batch.getCallsList()));
+      fault(batch).ifPresentOrElse(this::refuse, () -> start(batch));
     }
 
-    private void start(List<BatchedRequest> calls) {
-      unanswered.set(calls.size());
+    private void start(CallBatch batch) {
+      BatchResults results = new BatchResults(out, batch);
+      BatchedCommands commands =
+          new BatchedCommands(token -> policy.passOf(token, out), intake, results);
+      cancelCommands = commands::cancel;
       out.sendHeaders(new Metadata());
-      for (BatchedRequest call : calls) {
-        started.add(
-            new BatchedCall<>(handlers.get(call.getMethod()), out, started.size(), this::answer)
-                .start(call));
+      for (int position = 0; position < batch.getCallsCount(); position++) {
+        BatchedRequest call = batch.getCalls(position);
+        if (!commands.tryStart(call, position)) {
+          commands.submit();
+          started.add(
+              new BatchedCall<>(handlers.get(call.getMethod()), out, position, results::send)
+                  .start(call));
+        }
       }
-    }
-
-    private synchronized void answer(BatchedResult result) {
-      out.sendMessage(result);
-      if (unanswered.decrementAndGet() == 0) {
-        out.close(Status.OK, new Metadata());
-      }
+      commands.submit();
+      results.flush();
     }
 
     private void refuse(String fault) {
@@ -115,6 +122,7 @@ public final class BatchService implements BindableService {
 
     @Override
     public void onCancel() {
+      cancelCommands.run();
       started.forEach(ServerCall.Listener::onCancel);
     }
 

@@ -57,12 +57,15 @@ final class BatchedCall<Q, R> extends ServerCall<Q, R> {
       handler.onMessage(getMethodDescriptor().parseRequest(new Request(call.getRequest())));
       handler.onHalfClose();
     } catch (RuntimeException e) {
-      LOG.warn("a batched call of {} failed", call.getMethod(), e);
-      close(
-          Status.UNKNOWN.withDescription("the call failed; the node's log says why"),
-          new Metadata());
+      close(failure(call.getMethod(), e), new Metadata());
     }
     return handler;
+  }
+
+  /** Logs that a handler has thrown, and returns the status of its call. */
+  static Status failure(String method, RuntimeException thrown) {
+    LOG.warn("a batched call of {} failed", method, thrown);
+    return Status.UNKNOWN.withDescription("the call failed; the node's log says why");
   }
 
   @Override

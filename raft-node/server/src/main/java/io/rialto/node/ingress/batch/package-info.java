@@ -1,2 +1,2 @@
-/** Unpacks a gateway's batch into calls that pass the policy one by one. */
+/** Unpacks a batch into calls, each of which gets what the policy would give it alone. */
 package io.rialto.node.ingress.batch;

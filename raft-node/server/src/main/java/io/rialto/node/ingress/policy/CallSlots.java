@@ -39,6 +39,10 @@ public final class CallSlots {
         });
   }
 
+  synchronized boolean isUnderAQuarterFull() {
+    return taken < max / 4;
+  }
+
   private synchronized void count(String caller, int more) {
     taken += more;
     takenByCaller.merge(caller, more, (had, added) -> had + added == 0 ? null : had + added);

@@ -11,6 +11,8 @@ import io.grpc.ServerInterceptor;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Map;
 
@@ -72,6 +74,25 @@ public final class LargeReplies implements ServerInterceptor {
     return call == null ? null : call.refusalBeforeRun(query);
   }
 
+  /** The same bound for a command that a {@link CommandPass} has admitted. */
+  static Reply bounded(Reply reply, ServerCall<?, ?> batch, Refusals refusals) {
+    return admit(reply, batch, COMMAND, refusals) ? reply : Replies.reply(COMMAND.refusal());
+  }
+
+  /** Returns whether the reply may be sent, and counts a refusal. */
+  private static boolean admit(
+      MessageLite reply, ServerCall<?, ?> call, Bound bound, Refusals refusals) {
+    boolean isSmall = reply.getSerializedSize() <= Limits.SMALL_REPLY_BYTES_MAX;
+    // A cancelled call is counted no more, but a blocked socket would still hold its reply.
+    if (isSmall || (!call.isCancelled() && Backlog.of(call).hasRoomBelow(bound.nodeBytesMax()))) {
+      return true;
+    }
+    if (!call.isCancelled()) {
+      refusals.count(bound.refusal().code());
+    }
+    return false;
+  }
+
   private final class BoundedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Bound bound;
 
@@ -95,14 +116,9 @@ public final class LargeReplies implements ServerInterceptor {
 
     @Override
     public void sendMessage(R reply) {
-      boolean isSmall = ((MessageLite) reply).getSerializedSize() <= Limits.SMALL_REPLY_BYTES_MAX;
-      // A cancelled call is counted no more, but a blocked socket would still hold its reply.
-      if (isSmall || (!isCancelled() && Backlog.of(this).hasRoomBelow(bound.nodeBytesMax()))) {
+      if (admit((MessageLite) reply, this, bound, refusals)) {
         super.sendMessage(reply);
         return;
-      }
-      if (!isCancelled()) {
-        refusals.count(bound.refusal().code());
       }
       if (query != null) {
         Backlog.of(this).refused(query);

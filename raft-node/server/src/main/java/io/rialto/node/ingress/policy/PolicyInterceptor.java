@@ -109,15 +109,37 @@ public final class PolicyInterceptor implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
+  /**
+   * Authenticates and authorizes once for all Execute calls of a batch that show one token. Empty
+   * if they are to be forwarded, delayed or refused, for which each must pass this interceptor.
+   */
+  public Optional<CommandPass> passOf(String token, ServerCall<?, ?> batch) {
+    MethodDescriptor<?, ?> method = TradingGrpc.getExecuteMethod();
+    return authentication
+        .acceptedAtLeader(token)
+        .filter(identity -> refusal(PolicyTable.of(method), identity, method) == null)
+        .map(
+            identity ->
+                new CommandPass(
+                    identity,
+                    callerOf(identity),
+                    slots.get(method.getFullMethodName()),
+                    batch,
+                    refusals));
+  }
+
+  private Refusal refusal(Policy policy, Identity identity, MethodDescriptor<?, ?> method) {
+    Refusal outOfScope = KeyScopes.refusal(identity, method);
+    return outOfScope != null
+        ? outOfScope
+        : rights.toCall(policy.audience(), identity, method.getBareMethodName());
+  }
+
   private <Q, R> ServerCall.Listener<Q> authorize(
       Policy policy, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
     Identity identity = Authentication.identity();
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
-    Refusal outOfScope = KeyScopes.refusal(identity, method);
-    Refusal refusal =
-        outOfScope != null
-            ? outOfScope
-            : rights.toCall(policy.audience(), identity, method.getBareMethodName());
+    Refusal refusal = refusal(policy, identity, method);
     if (refusal == null) {
       return serve(policy, callerOf(identity), call, headers, service);
     }

@@ -159,6 +159,68 @@ class BatchesTest {
   }
 
   @Test
+  void resultsShareMessagesOnlyIfTheBatchAcceptsThat() {
+    List<BatchedRequest> refused = Collections.nCopies(3, deposit(alice, "bob", ""));
+    CallBatch accepting = CallBatch.newBuilder().addAllCalls(refused).setAcceptsMore(true).build();
+
+    assertThat(run(callers.nobody, refused))
+        .extracting(BatchedResult::getMoreCount)
+        .containsExactly(0, 0, 0);
+    assertThat(
+            BatchesGrpc.newBlockingStub(callers.nobody).withDeadlineAfter(PATIENCE).run(accepting))
+        .toIterable()
+        .singleElement()
+        .extracting(first -> first.getMoreList().stream().map(BatchedResult::getPosition).toList())
+        .isEqualTo(List.of(1, 2));
+  }
+
+  @Test
+  void onlyACallerWithoutALimitIsToldOfRoom() {
+    callers.user("ida", Role.ADMINISTRATOR);
+
+    assertThat(
+            run(
+                callers.nobody,
+                List.of(deposit(alice, "alice", ""), deposit(callers.token("ida"), "ida", ""))))
+        .extracting(BatchedResult::getHasRoom)
+        .containsExactly(false, true);
+  }
+
+  @Test
+  void commandsCountAgainstTheirUsersLimitUntilTheBatchIsCancelled() throws Exception {
+    callers.user("hal", Role.TRADER);
+    String hal = callers.token("hal");
+    // It needs a slot, but not the log.
+    List<BatchedRequest> denied = List.of(deposit(hal, "bob", ""));
+    Callable<ResultCode> probe =
+        () -> Reply.parseFrom(run(callers.nobody, denied).get(0).getReply()).getCode();
+    CallBatch full =
+        CallBatch.newBuilder()
+            .addAllCalls(Collections.nCopies(Limits.BATCHED_CALLS_MAX, deposit(hal, "hal", "")))
+            .build();
+    int limit = PolicyTable.of(TradingGrpc.getExecuteMethod()).callsPerCallerMax();
+
+    node.machine.hold();
+    try (Context.CancellableContext context = Context.current().withCancellation()) {
+      for (int sent = 0; sent < limit; sent += full.getCallsCount()) {
+        context.run(() -> BatchesGrpc.newStub(callers.nobody).run(full, new Ignored()));
+      }
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                // A probe may have taken the slot of one of them.
+                context.run(() -> BatchesGrpc.newStub(callers.nobody).run(full, new Ignored()));
+                return probe.call() == ResultCode.OVERLOADED;
+              });
+      context.cancel(null);
+      await().atMost(PATIENCE).until(probe, ResultCode.PERMISSION_DENIED::equals);
+    } finally {
+      node.machine.release();
+    }
+  }
+
+  @Test
   void aCallThatWaitsForAPriceHoldsUpNoOtherUsersResult() throws Exception {
     run(callers.nobody, List.of(deposit(alice, "alice", "")));
     callers.user("dora", Role.TRADER);
