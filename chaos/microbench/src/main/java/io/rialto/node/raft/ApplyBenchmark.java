@@ -68,6 +68,10 @@ public class ApplyBenchmark {
   @Param("false")
   public boolean expire;
 
+  /** The storage format in which transfers and orders are applied. */
+  @Param("" + Chassis.NEWEST_FORM)
+  public int format;
+
   @Param({"1000", "100000"})
   public int users;
 
@@ -99,7 +103,8 @@ public class ApplyBenchmark {
         switch (commands) {
           case "workload" -> new GeneratedEntries(users, operationsPerEntry, COMMANDS_PER_SECOND);
           case "transfers", "orders" ->
-              new GeneratedCalls(commands.equals("orders"), users, operationsPerEntry, ids, expire);
+              new GeneratedCalls(
+                  commands.equals("orders"), users, operationsPerEntry, ids, expire, format);
           default ->
               throw new IllegalArgumentException("commands must be workload, transfers or orders");
         };

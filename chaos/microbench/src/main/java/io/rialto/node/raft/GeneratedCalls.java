@@ -1,7 +1,6 @@
 package io.rialto.node.raft;
 
 import com.google.protobuf.Message;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
@@ -29,6 +28,7 @@ final class GeneratedCalls implements EntrySource {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final boolean areOrders;
+  private final int format;
   private final int users;
   private final int operations;
   private final long retentionMillis;
@@ -42,7 +42,9 @@ final class GeneratedCalls implements EntrySource {
    * @param operations of each entry
    * @param expire whether that is the retention, so that ids beyond those end as fast as they come
    */
-  GeneratedCalls(boolean areOrders, int users, int operations, long ids, boolean expire) {
+  GeneratedCalls(
+      boolean areOrders, int users, int operations, long ids, boolean expire, int format) {
+    this.format = format;
     this.areOrders = areOrders;
     this.users = users;
     this.operations = operations;
@@ -57,7 +59,7 @@ final class GeneratedCalls implements EntrySource {
     LogEntry.Builder entry =
         begin()
             .setLife(ClusterLife.newBuilder().setId(random.nextLong(Long.MAX_VALUE)))
-            .setRowForm(Chassis.NEWEST_FORM)
+            .setRowForm(format)
             .setExchangeSymbols(true);
     add(entry, "admin", SetRulesRequest.newBuilder().setClientIdRetentionMillis(retentionMillis));
     for (int user = 0; user < users; user++) {

@@ -502,7 +502,9 @@ public final class StateStore implements AutoCloseable {
           ORDER_OWNERS,
           OPEN_ORDERS,
           LISTINGS,
-          CLOSINGS ->
+          CLOSINGS,
+          RECEIPT_BLOCKS,
+          RECEIPT_INDEX ->
           state;
     };
   }

@@ -100,7 +100,9 @@ public enum Feature {
   /** A price move halts no stock that nobody holds or has ordered. */
   UNHELD_STOCKS(10),
   /** Old audit events can be deleted without an archive: see {@link RetentionRules}. */
-  AUDIT_RETENTION(10);
+  AUDIT_RETENTION(10),
+  /** Orders and transfers that end at once share rows. */
+  RECEIPT_BLOCKS(10);
 
   private final int firstFormat;
 

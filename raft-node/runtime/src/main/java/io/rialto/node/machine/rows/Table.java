@@ -5,6 +5,12 @@ package io.rialto.node.machine.rows;
  * hash: never change it. Keys sort as unsigned bytes.
  */
 public enum Table {
+  /**
+   * Orders and transfers that ended when they were made, in log order. Since format 10. As the
+   * first table, it has its older rows outside the key range of a flush, where compactions leave
+   * them.
+   */
+  RECEIPT_BLOCKS(0),
   /** Single rows of the machine: the clock and the hash chain, counters. */
   META(1),
   /**
@@ -88,7 +94,9 @@ public enum Table {
   /** Halts and reference prices, by the canonical spelling of a symbol. Since format 7. */
   LISTINGS(35),
   /** Closings, with their prices and the values of accounts. Since format 8. */
-  CLOSINGS(36);
+  CLOSINGS(36),
+  /** Every 64th receipt of {@link #RECEIPT_BLOCKS} by user; without values. Since format 10. */
+  RECEIPT_INDEX(37);
 
   private final byte id;
 
@@ -137,7 +145,9 @@ public enum Table {
           ORDER_OWNERS,
           OPEN_ORDERS,
           LISTINGS,
-          CLOSINGS ->
+          CLOSINGS,
+          RECEIPT_BLOCKS,
+          RECEIPT_INDEX ->
           false;
     };
   }

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * @param place in the entry, from 1
  */
 record LogPosition(long index, int place) {
+  /** Of no command. */
+  static final LogPosition NONE = new LogPosition(0, 0);
+
   private static final Pattern ID = Pattern.compile("[0-9a-z]{1,13}-([0-9]{1,18})-([0-9]{1,9})");
 
   /** The incarnation keeps a restored cluster from giving out the id of an undone order again. */
@@ -44,6 +47,12 @@ record LogPosition(long index, int place) {
   /** Ends a key so that the newest sorts first. */
   byte[] endKey(RowEncoder key) {
     return key.fixed8(Long.MAX_VALUE - index).fixed4(Integer.MAX_VALUE - place).toBytes();
+  }
+
+  /** The inverse of {@link #endKey}. */
+  static LogPosition atEndOf(byte[] key) {
+    RowDecoder end = new RowDecoder(key, key.length - Long.BYTES - Integer.BYTES);
+    return new LogPosition(Long.MAX_VALUE - end.fixed8(), Integer.MAX_VALUE - end.fixed4());
   }
 
   RowEncoder encodeInto(RowEncoder row) {

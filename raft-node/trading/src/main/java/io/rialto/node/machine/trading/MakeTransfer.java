@@ -71,8 +71,9 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
     }
     Answer receipt =
         CallReply.with(verdict, TransferReply.newBuilder().setTransfer(transfer).build());
-    call.parts().receipts().bind(folder(call), request.getClientId(), call.position());
-    call.parts().receipts().keepEnded(folder(call), call.position(), receipt);
+    call.parts()
+        .receipts()
+        .bindEnded(folder(call), request.getClientId(), call.position(), receipt);
     return receipt;
   }
 

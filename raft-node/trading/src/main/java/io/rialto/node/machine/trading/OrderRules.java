@@ -59,7 +59,6 @@ final class OrderRules {
 
   /** Decides a new order whose client id is free. */
   Answer place(Order asked, Invocation call) {
-    receipts.bind(folder(asked), asked.getClientId(), call.position());
     HeldQuote quote = quotes.newest(asked.getSymbol());
     Rules rules = call.parts().settings().rules();
     long quotedCents =
@@ -91,10 +90,12 @@ final class OrderRules {
     call.trail().order(call.number(), account, order);
     call.trail().reserved(call.number(), account, Orders.reserve(order));
     if (!fillsNow) {
+      receipts.bind(folder(order), order.getClientId(), call.position());
       return rest(order, trigger);
     }
     Order filled = Orders.fill(account, order, quotedCents, call.timeMillis()).build();
-    return recordEnd(account, order, filled, call.number(), call.trail());
+    auditEnd(account, order, filled, call.number(), call.trail());
+    return endAtOnce(filled, Answer.done(), call);
   }
 
   private Optional<Answer> unfit(Order order, long basisCents, Invocation call) {
@@ -166,8 +167,12 @@ final class OrderRules {
   private Answer reject(Order order, Answer why, Invocation call) {
     Order rejected = Orders.rejected(order, why, call.timeMillis());
     call.trail().order(call.number(), call.account(), rejected);
-    Answer receipt = Orders.answer(why, rejected);
-    receipts.keepEnded(folder(order), call.position(), receipt);
+    return endAtOnce(rejected, why, call);
+  }
+
+  private Answer endAtOnce(Order ended, Answer verdict, Invocation call) {
+    Answer receipt = Orders.answer(verdict, ended);
+    receipts.bindEnded(folder(ended), ended.getClientId(), call.position(), receipt);
     return receipt;
   }
 
@@ -284,7 +289,12 @@ final class OrderRules {
     return order;
   }
 
-  private Answer recordEnd(Account account, Order open, Order ended, long number, Trail trail) {
+  private void recordEnd(Account account, Order open, Order ended, long number, Trail trail) {
+    auditEnd(account, open, ended, number, trail);
+    receipts.keepEnded(folder(ended), Orders.position(ended), Orders.answer(Answer.done(), ended));
+  }
+
+  private static void auditEnd(Account account, Order open, Order ended, long number, Trail trail) {
     trail.order(number, account, ended);
     if (ended.getStatus().equals(Orders.FILLED)) {
       trail.fired(
@@ -296,9 +306,6 @@ final class OrderRules {
     } else {
       trail.unreserved(number, account, Orders.reserve(open));
     }
-    Answer receipt = Orders.answer(Answer.done(), ended);
-    receipts.keepEnded(folder(ended), Orders.position(ended), receipt);
-    return receipt;
   }
 
   private ReceiptFolder folder(Order order) {

@@ -57,8 +57,7 @@ final class TakeBackDeposit implements CallRule.OfCommand<TakeBackDepositRequest
     call.account().takeBack(deposit.getAmountCents());
     call.trail().cashRemoved(call.number(), call.account(), deposit.getAmountCents());
     Answer receipt = answer(Answer.done(), takenBack);
-    // Only the row changes: the retention still runs from the deposit.
-    call.parts().receipts().keepOpen(folder(call), LogPosition.ofOwnId(deposit.getId()), receipt);
+    call.parts().receipts().amend(folder(call), LogPosition.ofOwnId(deposit.getId()), receipt);
     return receipt;
   }
 
