@@ -6,7 +6,6 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
@@ -82,9 +81,9 @@ class SchemaChangesTest {
   @Test
   void typesAndCardinalitiesCount() {
     field("label").setLabel(Label.LABEL_REPEATED).setJsonName("a\033b");
-    field("weight").setType(Type.TYPE_SINT64);
+    field("weight").setType(FieldDescriptorProto.Type.TYPE_SINT64);
     field("inside").setTypeName(".shelf.Row");
-    box.getNestedTypeBuilder(1).getFieldBuilder(1).setType(Type.TYPE_STRING);
+    box.getNestedTypeBuilder(1).getFieldBuilder(1).setType(FieldDescriptorProto.Type.TYPE_STRING);
     field("revision").clearProto3Optional().clearOneofIndex();
     box.removeOneofDecl(1);
 
@@ -208,7 +207,10 @@ class SchemaChangesTest {
   }
 
   private void add(String name, int number) {
-    box.addFieldBuilder().setName(name).setNumber(number).setType(Type.TYPE_STRING);
+    box.addFieldBuilder()
+        .setName(name)
+        .setNumber(number)
+        .setType(FieldDescriptorProto.Type.TYPE_STRING);
   }
 
   private List<String> changes() {

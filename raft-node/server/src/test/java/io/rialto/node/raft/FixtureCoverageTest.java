@@ -98,12 +98,21 @@ class FixtureCoverageTest {
     }
   }
 
-  /** Formats 1 to 3 wrote two of the rest. The others are a custom state machine's. */
+  /**
+   * Formats 1 to 3 wrote two of the rest. The others are a custom state machine's, or of the format
+   * in development.
+   */
   @Test
   void everyTableOfTradingIsWritten() {
     assertThat(EnumSet.complementOf(EnumSet.copyOf(TABLES)))
         .containsExactly(
-            Table.EXPIRIES, Table.AUDIT_BY_USER, Table.PLUGGED, Table.FACTS, Table.CODE);
+            Table.RECEIPT_BLOCKS,
+            Table.EXPIRIES,
+            Table.AUDIT_BY_USER,
+            Table.PLUGGED,
+            Table.FACTS,
+            Table.CODE,
+            Table.RECEIPT_INDEX);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -60,7 +60,7 @@ final class TableChanges {
   }
 
   private void beginUnsorted() {
-    unsorted = table == Table.CLIENT_IDS ? new HashMap<>() : null;
+    unsorted = table == Table.CLIENT_IDS ? new LinkedHashMap<>() : null;
   }
 
   private void sort() {
