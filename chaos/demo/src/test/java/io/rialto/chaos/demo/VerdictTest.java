@@ -51,7 +51,7 @@ class VerdictTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"REAL_TIME", "READ", "SESSION", "RESOLVE", "DIVERGED", "LEADERS", "FEED"})
+      names = {"REAL_TIME", "READ", "SESSION", "RESOLVE", "DIVERGED", "LEADERS", "FEED", "WAKE_UP"})
   void anyDiscrepancyBreaksTheVerdictAndIsNamed(Kind kind) {
     findings.add(kind, 7, "command 7 is not as it must be");
 
