@@ -218,9 +218,9 @@ final class ClusterUpVerb implements Callable<Integer> {
         Optional<Path> password =
             Optional.ofNullable(recoverAccess)
                 .or(() -> Optional.of(password(cluster)).filter(Files::exists));
+        MajorityLoss.ofSize(cluster.nodes().size()).ifPresent(progress);
         new StartSummary(spec.commandLine(), json, symbols, console, contest)
             .print(cluster, password);
-        MajorityLoss.ofSize(cluster.nodes().size()).ifPresent(progress);
         if (directory == null && data == null) {
           ContestChoice.nameStopped(progress);
         }
