@@ -40,7 +40,8 @@ final class EventChart {
             axis.width(fault.liftedMillis(), fault.recoveredMillis()),
             BAR,
             "recovering",
-            "recovering for " + LoadChart.duration(fault.recoveredMillis() - fault.liftedMillis()));
+            "recovering for "
+                + LoadChart.duration((double) (fault.recoveredMillis() - fault.liftedMillis())));
         svg.box(
             axis.x(fault.fromMillis()),
             y(row),
@@ -49,7 +50,7 @@ final class EventChart {
             "fault",
             fault.sentence()
                 + ", for "
-                + LoadChart.duration(fault.liftedMillis() - fault.fromMillis()));
+                + LoadChart.duration((double) (fault.liftedMillis() - fault.fromMillis())));
       }
       row++;
     }
