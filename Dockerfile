@@ -2,7 +2,7 @@
 # docker build -t rialto .      In a checkout, build the programs first: ./mvnw -DskipTests package
 # How to run it: docs/operating/containers.md.
 FROM eclipse-temurin:25-jre
-LABEL org.opencontainers.image.title="Rialto" org.opencontainers.image.version="0.4.0"
+LABEL org.opencontainers.image.title="Rialto" org.opencontainers.image.version="0.5.0"
 
 # Libraries first: they change seldom, so that a new build of Rialto is a small layer. Programs share most of them.
 COPY distribution/target/programs/lib/ /opt/rialto/programs/lib/

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rialto</groupId>
   <artifactId>rialto</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>rialto</name>
   <description>A replicated, fault-tolerant trading service: Raft, RocksDB, signed quotes, chaos.</description>

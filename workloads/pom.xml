@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.rialto</groupId>
     <artifactId>rialto</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>workloads</artifactId>
   <name>workloads</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.rialto</groupId>
     <artifactId>rialto</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -17,7 +17,7 @@
 
   <properties>
     <!-- A machine has a version of its own, and its authors format as they like. -->
-    <rialto.version>0.4.0</rialto.version>
+    <rialto.version>0.5.0</rialto.version>
     <spotless.check.skip>true</spotless.check.skip>
     <!-- Whether a clock, randomness or I/O in the rules fails the build. Otherwise it is a warning. -->
     <rialto.determinism.strict>false</rialto.determinism.strict>

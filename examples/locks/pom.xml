@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.rialto</groupId>
     <artifactId>machine-parent</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
     <relativePath>../../common/machine-parent/pom.xml</relativePath>
   </parent>
 

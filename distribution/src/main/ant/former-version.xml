@@ -11,6 +11,9 @@
     <antcall target="redirect">
       <param name="former" value="0.3.0"/>
     </antcall>
+    <antcall target="redirect">
+      <param name="former" value="0.4.0"/>
+    </antcall>
   </target>
 
   <macrodef name="relocate">

@@ -8,7 +8,7 @@
     <!-- The launcher takes a folder without this file for one that is not built. -->
     <delete file="${programs}/build"/>
     <delete>
-      <fileset dir="target" includes="rialto?0.1.0*,rialto?0.2.0*,rialto?0.3.0*"/>
+      <fileset dir="target" includes="rialto?0.1.0*,rialto?0.2.0*,rialto?0.3.0*,rialto?0.4.0*"/>
     </delete>
     <drop-unused-libraries dir="target" jar="rialto.jar"/>
     <drop-unused-libraries dir="../raft-node/server/target" jar="raft-node.jar"/>
