@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 final class ClusterUpgradeVerb implements Callable<Integer> {
 
   /** This release's newest storage format. The running nodes may be of another release. */
-  private static final int NEWEST_FORMAT = 9;
+  private static final int NEWEST_FORMAT = 10;
 
   @Spec private CommandSpec spec;
 

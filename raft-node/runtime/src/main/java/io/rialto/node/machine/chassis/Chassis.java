@@ -24,7 +24,7 @@ import java.util.function.Function;
 public final class Chassis {
 
   /** The newest storage format that a release has frozen: that of a new or upgraded cluster. */
-  public static final int NEWEST_FORM = 9;
+  public static final int NEWEST_FORM = 10;
 
   /**
    * The highest storage format that this build runs. While it is above {@link #NEWEST_FORM}, it may
