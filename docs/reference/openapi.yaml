@@ -378,7 +378,7 @@ paths:
   /ranking/corrections:
     post:
       operationId: correctRanking
-      summary: Sets final prices and changes who is ranked, all or nothing. For administrators, in storage format 9.
+      summary: Sets final prices and changes who is ranked, all or nothing. For administrators.
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/RankingCorrection"}}}
@@ -1177,7 +1177,7 @@ components:
         positionLimitPercent: {type: integer, minimum: 0, maximum: 1000, description: "The most that an account may put into one stock, as a percentage of the starting cash; 0 is off."}
         contestName: {type: string, nullable: true, maxLength: 80, description: For display; null for none.}
     RulesChange:
-      description: The gateway also takes `opens` and `closes` in RFC 3339 or as "none", and `closes` as "now". They and `dailyClosing` need storage format 8, and `positionLimitPercent` and `contestName` format 10.
+      description: The gateway also takes `opens` and `closes` in RFC 3339 or as "none", and `closes` as "now".
       type: object
       additionalProperties: false
       properties: *rulesFields
