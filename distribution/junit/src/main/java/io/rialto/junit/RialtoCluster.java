@@ -19,9 +19,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A cluster for the tests of one class: real nodes as processes of this machine, with a simulated
- * price source that answers at once. It is started before the first test, and gone after the last,
- * also if the tests' process is killed.
+ * A JUnit extension that runs a cluster for one test class. The nodes are real processes on this
+ * host, and a simulated price source answers without delay. The cluster starts before the first
+ * test. It is stopped and deleted after the last, even if the test JVM is killed.
  *
  * <pre>{@code
  * @RegisterExtension static final RialtoCluster CLUSTER = new RialtoCluster();
@@ -34,7 +34,10 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   private static final NodeStatus SILENT = NodeStatus.getDefaultInstance();
   private static final Pattern ENDPOINT = Pattern.compile("\"endpoint\":\"([^\"]+)\"");
 
-  /** Ends with its standard input, which this process holds open; then nothing is left. */
+  /**
+   * A script that stops and deletes the cluster when its standard input closes. This JVM holds that
+   * open, so the cluster cannot outlive it.
+   */
   private static final String GUARD =
       "trap '' HUP INT; while read -r _; do :; done; \"$0\" cluster down --cluster \"$1\"; rm -rf \"$1\"";
 
@@ -49,13 +52,15 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   private List<String> endpoints = List.of();
   private RialtoClient client;
 
-  /** Three nodes, of which one may fail. */
+  /** Creates a cluster of three nodes, which tolerates the failure of one. */
   public RialtoCluster() {
     this(NODES);
   }
 
   /**
-   * @param nodes how many; a majority of them has to run
+   * Creates a cluster of another size.
+   *
+   * @param nodes the number of voters; the cluster serves while a majority of them runs
    */
   public RialtoCluster(int nodes) {
     this.nodes = nodes;
@@ -149,7 +154,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     }
   }
 
-  /** Public addresses of all nodes, host:port. */
+  /** The client addresses of all nodes, as {@code host:port}. */
   public synchronized List<String> endpoints() {
     return endpoints;
   }
@@ -160,10 +165,10 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   }
 
   /**
-   * Kills the node that leads, with SIGKILL. The others elect a leader among themselves.
+   * Kills the leader with SIGKILL. The others elect a new one, if they are a majority.
    *
-   * @return the id of the node, for {@link #restart}
-   * @throws IOException if no node leads
+   * @return the killed node's id, for {@link #restart}
+   * @throws IOException if there is no leader
    */
   public synchronized String killLeader() throws IOException, InterruptedException {
     String leader = leader();
@@ -172,7 +177,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   }
 
   /**
-   * Starts a node again that was killed. Returns when it takes part.
+   * Restarts a killed node, and waits until it has rejoined the cluster.
    *
    * @param nodeId for example {@code n1}
    */
@@ -189,7 +194,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
         .orElseThrow(() -> new IOException("no node leads"));
   }
 
-  /** Runs a verb on this cluster and returns what it prints. */
+  /** Runs a {@code cluster} subcommand on this cluster, and returns its standard output. */
   private String cluster(String verb, String... options) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(launcher.toString(), "cluster", verb));
     words.addAll(List.of(options));
@@ -204,7 +209,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     return printed;
   }
 
-  /** With the tests' own Java, and away from the clusters that the user has. */
+  /** Uses the tests' JDK, and a state directory apart from that of the user's own clusters. */
   private ProcessBuilder command(List<String> words) {
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

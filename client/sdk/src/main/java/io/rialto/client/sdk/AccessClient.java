@@ -39,13 +39,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
- * Users and log-ins of a cluster, as access.proto has them. Its methods block; thread-safe.
+ * Manages a cluster's users, logins, API keys and invitations. Its methods block. Thread-safe.
  *
- * <p>Who only wants to trade as a user needs none of this: {@link ClientOptions#withLogIn}.
+ * <p>To trade as a user, you need only {@link ClientOptions#withLogIn}, not this class.
  */
 public final class AccessClient implements AutoCloseable {
 
-  /** What is the same however often it is done. */
+  /** The methods that are safe to retry after an attempt with an unknown outcome. */
   private static final Set<MethodDescriptor<?, ?>> REPEATABLE =
       Set.of(
           AccessGrpc.getLogInMethod(),
@@ -80,24 +80,24 @@ public final class AccessClient implements AutoCloseable {
     return new AccessClient(options, new Wires(options, ReadPreference.VOTERS), true);
   }
 
-  /** For short-lived tools, as {@link RialtoClient#connectFailFast} is. */
+  /** Connects like {@link RialtoClient#connectFailFast}, for short-lived tools. */
   public static AccessClient connectFailFast(ClientOptions options) {
     return new AccessClient(options, Wires.failFast(options), true);
   }
 
-  /** A part of another client, over its connections. */
+  /** Shares the connections of another client, which closes them. */
   static AccessClient within(ClientOptions options, Wires wires) {
     return new AccessClient(options, wires, false);
   }
 
-  /** For 12 hours. The reply says whether the password was right. */
+  /** Logs in for 12 hours. The reply has the token, or a code that says why the login failed. */
   public LogInReply logIn(String user, String password) {
     return call(
         AccessGrpc.getLogInMethod(),
         LogInRequest.newBuilder().setUser(user).setPassword(password).build());
   }
 
-  /** The same for the user whom the client's certificate names. */
+  /** Like {@link #logIn}, for the user that the client certificate names. */
   public LogInReply logInWithCertificate() {
     return call(
         AccessGrpc.getLogInWithCertificateMethod(), CertificateRequest.getDefaultInstance());
@@ -116,12 +116,15 @@ public final class AccessClient implements AutoCloseable {
         CreateKeyRequest.newBuilder().setName(name).setScope(scope).build());
   }
 
-  /** The valid API keys of the logged-in user, without their secrets. */
+  /** Lists the valid API keys of the logged-in user, without their secrets. */
   public ListKeysReply listKeys() {
     return listKeys("");
   }
 
-  /** The same of another user, for administrators; empty means the caller. */
+  /**
+   * Lists a user's valid API keys. An empty name means the caller; only administrators may name
+   * another user.
+   */
   public ListKeysReply listKeys(String user) {
     return call(
         ApiKeysGrpc.getListKeysMethod(), ListKeysRequest.newBuilder().setUser(user).build());
@@ -136,7 +139,10 @@ public final class AccessClient implements AutoCloseable {
     return revokeKey(name, "");
   }
 
-  /** The same of another user, for administrators; empty means the caller. */
+  /**
+   * Like {@link #revokeKey(String)}, for a user's key. An empty name means the caller; only
+   * administrators may name another user.
+   */
   public KeyReply revokeKey(String name, String user) {
     return call(
         ApiKeysGrpc.getRevokeKeyMethod(),
@@ -144,14 +150,18 @@ public final class AccessClient implements AutoCloseable {
   }
 
   /**
-   * Lets so many people sign up as traders; for administrators. The reply's secret is shown once.
-   * After {@link ResultCode#UNKNOWN_OUTCOME}, create another one: nobody knows the first secret.
+   * Creates an invitation with which {@code seats} people can sign up as traders; for
+   * administrators. The reply's secret is shown once. After {@link ResultCode#UNKNOWN_OUTCOME},
+   * create another one: nobody knows the first secret.
    */
   public InvitationReply createInvitation(int seats, Duration life) {
     return createInvitation(seats, life, "");
   }
 
-  /** The same for a group, such as "Period 3". One that is not empty needs storage format 10. */
+  /**
+   * Like {@link #createInvitation(int, Duration)}, and puts those who accept it into a group, such
+   * as "Period 3". A group that is not empty needs storage format 10.
+   */
   public InvitationReply createInvitation(int seats, Duration life, String group) {
     return call(
         InvitationsGrpc.getCreateInvitationMethod(),
@@ -162,13 +172,13 @@ public final class AccessClient implements AutoCloseable {
             .build());
   }
 
-  /** Newest first, without their secrets; for administrators. */
+  /** Lists the invitations, newest first and without their secrets; for administrators. */
   public ListInvitationsReply listInvitations() {
     return call(
         InvitationsGrpc.getListInvitationsMethod(), ListInvitationsRequest.getDefaultInstance());
   }
 
-  /** Ends an invitation; for administrators. Those who have signed up stay. */
+  /** Revokes an invitation; for administrators. Users who have signed up with it remain. */
   public InvitationReply revokeInvitation(String id) {
     return call(
         InvitationsGrpc.getRevokeInvitationMethod(),
@@ -190,14 +200,14 @@ public final class AccessClient implements AutoCloseable {
   }
 
   /**
-   * Makes a call of {@link AccessGrpc}, {@link LoginLinksGrpc} or {@link RosterGrpc} that has one
-   * reply, again for as long as nothing happens and the options' deadline allows. One that may have
-   * changed something is not made again, unless that would be the same.
+   * Makes a unary call of {@link AccessGrpc}, {@link LoginLinksGrpc} or {@link RosterGrpc}. An
+   * attempt that had no effect is retried until the options' deadline. One that may have had an
+   * effect is retried only if the method is safe to repeat.
    *
-   * @return never fails: that no node answered is a reply with the code {@link
-   *     ResultCode#UNAVAILABLE} if surely nothing happened, else {@link
-   *     ResultCode#UNKNOWN_OUTCOME}. A caller that is interrupted has it at once and stays
-   *     interrupted.
+   * @return the node's reply. If no node answered, the call does not throw: the reply has the code
+   *     {@link ResultCode#UNAVAILABLE} if nothing can have happened, and otherwise {@link
+   *     ResultCode#UNKNOWN_OUTCOME}. An interrupted caller gets the latter at once, and keeps its
+   *     interrupt status.
    */
   public <Q, R extends Message> R call(MethodDescriptor<Q, R> method, Q request) {
     CompletableFuture<RetryingCall.Ending<R>> ended = new CompletableFuture<>();
@@ -263,7 +273,10 @@ public final class AccessClient implements AutoCloseable {
         : own(method, ResultCode.UNAVAILABLE, FailedAttempts.unanswered(ending.trouble()));
   }
 
-  /** The attempt whose reply was lost may even be the reason: it enabled authentication. */
+  /**
+   * Whether a refusal leaves open what an earlier attempt did. That attempt may even have caused
+   * the refusal, by enabling authentication.
+   */
   private static boolean hidesEarlierAttempts(MethodDescriptor<?, ?> method, Message reply) {
     int code = CodeReading.note(reply).code();
     return (method.equals(AccessGrpc.getSetAccessMethod())
@@ -278,7 +291,7 @@ public final class AccessClient implements AutoCloseable {
   }
 
   /**
-   * Makes a call whose replies are many, and reads them all.
+   * Makes a server-streaming call, and returns all its replies.
    *
    * @throws RejectedException if the caller may not read this
    * @throws IOException if no node answered by the deadline
@@ -327,7 +340,7 @@ public final class AccessClient implements AutoCloseable {
     }
   }
 
-  /** What is under way ends at once. As a part of another client it ends with that one. */
+  /** Ends the calls in flight at once. Does nothing if the connections belong to another client. */
   @Override
   public void close() {
     if (ownsWires) {

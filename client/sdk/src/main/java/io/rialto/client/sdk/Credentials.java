@@ -3,12 +3,13 @@ package io.rialto.client.sdk;
 import io.rialto.proto.shape.SecretText;
 
 /**
- * Who a client is: somebody who has logged in, somebody whom it logs in itself, or nobody.
+ * How a client authenticates: with a token, as a user whom the client logs in, or not at all.
  *
- * @param token of a log-in; empty for none
- * @param user whom the client logs in, anew whenever that is needed; empty for nobody
- * @param password of that user; empty if a certificate in the folder of {@link
- *     ClientOptions#withTls} is shown instead
+ * @param token a login token or an API key; empty for none
+ * @param user the name under which the client logs in, and does so again when its login ends; empty
+ *     for none
+ * @param password that user's password; empty to log in with the client certificate in the
+ *     directory of {@link ClientOptions#withTls}
  */
 public record Credentials(String token, String user, String password) {
 
@@ -27,7 +28,7 @@ public record Credentials(String token, String user, String password) {
     return token.isEmpty() && user.isEmpty();
   }
 
-  /** Without the secrets: whoever has them can act for the user. */
+  /** Omits the token and the password, so the result is safe to log. */
   @Override
   public String toString() {
     if (!user.isEmpty()) {

@@ -22,8 +22,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * A jar with a machine. Its code runs with all rights of the process, and stays loaded as long. Any
- * thread.
+ * A loaded jar of a custom state machine. Its code is not sandboxed: it has all rights of the
+ * process, and stays loaded until the process ends. Thread-safe.
  */
 public final class MachineJar {
   private final Path path;
@@ -62,10 +62,10 @@ public final class MachineJar {
   }
 
   /**
-   * The service of a jar in memory, as a node runs it.
+   * Loads the service from a jar's bytes, as a node does.
    *
-   * @param name of the jar, for messages
-   * @throws IllegalArgumentException if the jar does not name one that can be constructed
+   * @param name the jar's name, for messages
+   * @throws IllegalArgumentException if the jar names no service that can be constructed
    */
   public static Service serviceOf(byte[] jar, String name) throws IOException {
     return serviceIn(new JarClasses(jar), name);
@@ -100,18 +100,18 @@ public final class MachineJar {
   }
 
   /**
-   * Loads one.
+   * Loads a jar by path or by name.
    *
-   * @param named its path, or the name of one that comes with Rialto (below the system property
-   *     {@code rialto.root})
-   * @throws IllegalArgumentException if there is none, or it cannot be used; the message is fit for
+   * @param named the jar's path, or the name of a bundled example such as {@code locks}, which is
+   *     looked up below the system property {@code rialto.root}
+   * @throws IllegalArgumentException if the jar is missing or unusable; the message can be shown to
    *     users
    */
   public static MachineJar load(String named) {
     return load(Path.of(System.getProperty("rialto.root", "")), named);
   }
 
-  /** The same for a Rialto below this root. */
+  /** Like {@link #load(String)}, but looks for bundled examples below {@code root}. */
   public static MachineJar load(Path root, String named) {
     Path path =
         Stream.of(
@@ -149,7 +149,7 @@ public final class MachineJar {
     }
   }
 
-  /** Absolute. */
+  /** The jar's absolute path. */
   public Path path() {
     return path;
   }
@@ -175,14 +175,18 @@ public final class MachineJar {
     }
   }
 
-  /** One that has executed nothing; throws {@link IllegalArgumentException} if the jar has none. */
+  /**
+   * Creates the jar's reference model, in its initial state.
+   *
+   * @throws IllegalArgumentException if the jar has no model
+   */
   public Model newModel() {
     return service instanceof ServiceV2
         ? ContextLoader.wrap(Model.class, classes, () -> one(Model.class))
         : one(Model.class);
   }
 
-  /** Programs that come with the machine, to be run as verbs. */
+  /** The jar's own tools, which the CLI offers as subcommands. */
   public List<ToolProvider> tools() {
     return all(ToolProvider.class);
   }

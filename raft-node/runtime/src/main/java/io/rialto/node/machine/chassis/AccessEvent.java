@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One line of who did what about users, and who acted for others: the audit log's own form has no
- * room for an actor.
+ * An event of the access log, which records changes to users and commands that one user sent for
+ * another. The audit log cannot hold them, because its schema has no field for an actor.
  *
- * @param actor who did it; empty for somebody without a log-in
- * @param user whom it concerns; empty for all
- * @param count how many, of {@link Kind#COMMANDS} and {@link Kind#REFUSED}
+ * @param actor who did it; empty for a caller who was not logged in
+ * @param user whom it concerns; empty if it concerns the whole cluster
+ * @param count the number of commands or logins, for {@link Kind#COMMANDS} and {@link Kind#REFUSED}
  * @param detail what changed; empty before storage format 6
  */
 public record AccessEvent(
@@ -25,7 +25,7 @@ public record AccessEvent(
   /** Set in a stored kind when a detail follows the event. */
   private static final int HAS_DETAIL = 0x80;
 
-  /** Under the numbers of stored rows, which count from 0 without a gap. */
+  /** The numbers are stored. They must equal the ordinals, by which events are decoded. */
   public enum Kind {
     LOG_IN(0),
     LOG_OUT(1),
@@ -36,9 +36,9 @@ public record AccessEvent(
     ACCESS(6),
     /** Commands of one user that another sent. */
     COMMANDS(7),
-    /** Log-ins with a wrong password; without a user those of names that nobody has. */
+    /** Logins with a wrong password. Those with unknown names have an empty user. */
     REFUSED(8),
-    /** Somebody who can start a node made an administrator. */
+    /** Somebody with access to a node's host made a user an administrator. */
     RECOVERY(9);
 
     private final int number;
@@ -54,7 +54,7 @@ public record AccessEvent(
 
   private static final Kind[] KINDS = Kind.values();
 
-  /** Of an entry's row. */
+  /** Decodes the events of one log entry from their row. */
   public static List<AccessEvent> decode(long logIndex, byte[] row) {
     RowDecoder value = new RowDecoder(row);
     long logTimeMillis = value.number();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads users and log-ins out of a consistent view of the rows; stateless, any thread. */
+/** Reads users and logins from a consistent view of the state. Stateless and thread-safe. */
 public final class AccessReader {
 
   private AccessReader() {}
@@ -26,19 +26,19 @@ public final class AccessReader {
     return user == null || !user.id().equals(id) ? null : user;
   }
 
-  /** The user whose name differs in case at most; null if there is none. */
+  /** The user of this name, ignoring case; null if there is none. */
   public static User userLike(StateReader reader, String id) {
     byte[] row = reader.get(Table.USERS, User.key(id));
     return row == null ? null : User.decode(row);
   }
 
-  /** A log-in that counts, and whose it is. */
+  /** A valid login and its user. */
   public record LoggedIn(User user, LogIn logIn) {}
 
   /**
-   * The log-in of a secret, if it counts at a log time; else null.
+   * The user's login with this secret, or null if there is none that is valid at the log time.
    *
-   * @param secret its SHA-256, in hex
+   * @param secret the SHA-256 of the login's secret, in hex
    */
   public static LoggedIn loggedIn(
       StateReader reader, String userId, String secret, long logTimeMillis) {
@@ -53,7 +53,7 @@ public final class AccessReader {
         : null;
   }
 
-  /** When one of the user's log-ins that count was used last; 0 if there is none. */
+  /** The latest use of any of the user's valid logins, in log time; 0 if there is none. */
   public static long lastUseMillis(StateReader reader, User user, long logTimeMillis) {
     return valid(reader, user, logTimeMillis).mapToLong(LogIn::usedMillis).max().orElse(0);
   }
@@ -77,7 +77,7 @@ public final class AccessReader {
     usersAfter(reader, "", visitor);
   }
 
-  /** The same for those whose names follow this one. */
+  /** Like {@link #users}, but begins after this name. */
   public static void usersAfter(StateReader reader, String id, Predicate<User> visitor) {
     reader.scan(
         Table.USERS,
@@ -86,19 +86,19 @@ public final class AccessReader {
         (key, value) -> visitor.test(User.decode(value.clone())));
   }
 
-  /** Whether there is a user whose name a reader may take for this one. */
+  /** Whether a user has this name, or one that looks like it. */
   static boolean isTaken(StateReader reader, String id) {
     return lookAlike(reader, id) != null;
   }
 
-  /** A user whose name a reader may take for this one; null if there is none. */
+  /** A user who has this name, or one that looks like it; null if there is none. */
   public static User similarUser(StateReader reader, String id) {
     User user = userLike(reader, id);
     String other = user == null ? lookAlike(reader, id) : null;
     return other == null ? user : userLike(reader, other);
   }
 
-  /** The first such name, in lower case; null if there is none. */
+  /** The first user name that looks like this one, in lower case; null if there is none. */
   private static String lookAlike(StateReader reader, String id) {
     String[] found = {null};
     int prefix = User.likenessStart(id).length;
@@ -113,7 +113,7 @@ public final class AccessReader {
     return found[0];
   }
 
-  /** Visits what was done about users, and for others, from a log index on, in log order. */
+  /** Visits the access log in order, from a log index on, until the visitor returns false. */
   public static void events(StateReader reader, long fromLogIndex, Predicate<AccessEvent> visitor) {
     reader.scan(
         Table.ACCESS_LOG,
@@ -124,7 +124,7 @@ public final class AccessReader {
                 .allMatch(visitor));
   }
 
-  /** A user's log-ins, also those that no longer count. */
+  /** A user's stored logins and API keys, including those that are no longer valid. */
   static List<LogIn> logIns(StateReader reader, String userId) {
     List<LogIn> found = new ArrayList<>();
     int prefix = Keys.userStart(userId).length;

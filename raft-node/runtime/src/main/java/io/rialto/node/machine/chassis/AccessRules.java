@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who may do what, decided at a place in the log and so alike on every replica
- * (docs/operating/users.md). What needs chance or time to compute, salts, hashes and secrets, comes
- * ready with the operation: here it is stored and compared.
+ * Authentication and authorization (docs/operating/users.md). Each decision is made at a log index,
+ * so all replicas decide alike. Salts, password hashes and secrets need randomness or much CPU
+ * time, so an operation arrives with them, and this class only stores and compares them.
  */
 final class AccessRules {
 
-  /** Who acts most stays in memory; that has no influence on results. */
+  /** The size of the LRU cache of users. It does not affect results. */
   private static final int USERS_IN_MEMORY = 10_000;
 
   private final Rows rows;
@@ -49,7 +49,10 @@ final class AccessRules {
     state = AccessReader.state(rows);
   }
 
-  /** No later entry has changed a user, a login or who may come in. No part of the state. */
+  /**
+   * No entry after this index has changed a user, a login or the access mode. The value is not
+   * replicated.
+   */
   long changedIndex() {
     return changedIndex;
   }
@@ -58,7 +61,7 @@ final class AccessRules {
     return state.isClosed();
   }
 
-  /** The user who acts, unless there is none, or not of this version any more: then null. */
+  /** The user with this name; null if there is none, or it is disabled or has another version. */
   User acting(String id, long version) {
     User user = users.get(id);
     if (user == null) {
@@ -72,9 +75,9 @@ final class AccessRules {
   }
 
   /**
-   * Changes users, log-ins, or who may come in.
+   * Applies a change to users, logins or the cluster's settings, and records it in the access log.
    *
-   * @param actor who asks for it
+   * @param actor the caller
    */
   Answer apply(Operation.AccessOrder order, Actor actor, Moment moment) {
     Answer answer =
@@ -97,7 +100,7 @@ final class AccessRules {
     return answer;
   }
 
-  /** Keeps what a leader has noticed. */
+  /** Records what the leader has observed: refused logins, or the use of a login. */
   void apply(Operation.AccessNote note, Moment moment) {
     if (note instanceof Operation.LogInsRefused refused) {
       note(moment, AccessEvent.Kind.REFUSED, "", refused.user(), refused.count(), "");
@@ -111,7 +114,9 @@ final class AccessRules {
     }
   }
 
-  /** A user sends a command of another one. */
+  /**
+   * Records that {@code actor} sent a command for {@code user}. Consecutive ones share an event.
+   */
   void actedFor(Moment moment, String actor, String user) {
     AccessEvent latest = events.isEmpty() ? null : events.get(events.size() - 1);
     boolean goesOn =
@@ -185,7 +190,7 @@ final class AccessRules {
     return !events.isEmpty();
   }
 
-  /** Writes what the entry has brought. */
+  /** Stores the entry's events in the access log. */
   void endEntry(Moment moment) {
     if (!events.isEmpty()) {
       rows.put(Table.ACCESS_LOG, Keys.audit(moment.index()), AccessEvent.encode(moment, events));
@@ -352,7 +357,10 @@ final class AccessRules {
     return answer;
   }
 
-  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
+  /**
+   * Refuses a name that resembles a user's, or that has an account. Only an administrator may give
+   * somebody an existing account, because knowing its name does not prove ownership.
+   */
   Answer checkFree(String name) {
     if (AccessReader.isTaken(rows, name) || machine.knows(name)) {
       return Answer.rejected(
@@ -407,7 +415,7 @@ final class AccessRules {
     return Answer.done();
   }
 
-  /** Makes an administrator, or makes one of a user, and closes the cluster at the same moment. */
+  /** Creates an administrator, or promotes a user, and enables authentication in the same step. */
   private Answer close(Operation.Close order) {
     User before = AccessReader.userLike(rows, order.user());
     if (before != null && !before.id().equals(order.user())) {

@@ -4,10 +4,11 @@ import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 
 /**
- * Whether the cluster is closed: to everybody without a log-in.
+ * The cluster's access mode.
  *
- * @param allowsSignUp whether anybody may make a trader
- * @param administrators users who are, and may log in
+ * @param isClosed whether authentication is enabled
+ * @param allowsSignUp whether anybody may sign up as a trader
+ * @param administrators the number of administrators who are not disabled
  */
 public record AccessState(boolean isClosed, boolean allowsSignUp, long administrators) {
 

@@ -1,16 +1,16 @@
 package io.rialto.node.machine.chassis;
 
 /**
- * Whose an operation is.
+ * The caller of an operation.
  *
- * @param user null for whoever came in without a log-in: while the cluster is open, an
- *     administrator
+ * @param user null for an anonymous caller, who has an administrator's rights while authentication
+ *     is disabled
  */
 record Actor(User user) {
 
   static final Actor ANYBODY = new Actor(null);
 
-  /** Whether an operation asks for no log-in, also in a closed cluster. */
+  /** Whether the operation needs no login, even if authentication is enabled. */
   static boolean mayBeAnybody(Operation operation) {
     return operation instanceof Operation.OwnOrder
         || operation instanceof Operation.RecoverAccess
@@ -18,7 +18,7 @@ record Actor(User user) {
         || operation instanceof ArchiveNote;
   }
 
-  /** To whom sessions belong: a user, or nobody. */
+  /** The owner of this caller's sessions: the user's name, or empty for an anonymous caller. */
   String id() {
     return user == null ? "" : user.id();
   }
@@ -28,9 +28,9 @@ record Actor(User user) {
   }
 
   /**
-   * As machines know callers: empty for somebody who may do this for everyone.
+   * The caller as the state machine sees it: empty if the caller may run this command for any user.
    *
-   * @param named who the operation says it is of, without a log-in
+   * @param named the caller that the operation names, which counts only for an anonymous actor
    */
   String callerOf(MachineCommand command, String named) {
     if (user == null) {
@@ -41,7 +41,7 @@ record Actor(User user) {
     return mayForAll ? "" : user.id();
   }
 
-  /** Request ids of different users never meet: neither they nor names hold a line's end. */
+  /** Scopes a request id to its user. Neither an id nor a name can contain a line break. */
   String requestId(String given) {
     return user == null ? given : user.id() + "\n" + given;
   }

@@ -11,15 +11,14 @@ import java.util.function.Function;
 
 /**
  * The state-machine runtime: applies log entries to a {@link Machine}, and keeps the sessions,
- * request ids, users, audit log and state hash that every state machine needs. One thread at a
- * time.
+ * request ids, users, audit log and state hash that every state machine needs. Not thread-safe.
  *
- * <p>An entry goes through in this order: log time moves on; what that ends, ends; facts come in;
- * operations are applied. Then the entry is closed: audit events become rows, and the hash chain
- * takes all changed rows in.
+ * <p>An entry is applied in this order: log time advances, whatever is due expires, the entry's
+ * external inputs (such as quotes) are taken in, and its operations run. Finally, its audit events
+ * are stored as rows, and the hash chain is extended over all changed rows.
  *
- * <p>Anything that no entry can rightly lead to throws {@link IllegalStateException}. The runtime
- * is of no use after that: the caller halts.
+ * <p>A broken invariant throws {@link IllegalStateException}. The runtime is unusable afterwards,
+ * so the caller must halt.
  */
 public final class Chassis {
 
@@ -32,7 +31,7 @@ public final class Chassis {
    */
   public static final int DEVELOPMENT_FORM = 10;
 
-  /** Rows of earlier formats are converted before they get here. */
+  /** Data of earlier formats is converted before the runtime sees it. */
   private static final int OLDEST_FORM = 4;
 
   private final Rows rows;
@@ -55,10 +54,10 @@ public final class Chassis {
   private long clusterLife;
 
   /**
-   * Starts from what {@code reader} holds; later reads through it must see every applied entry's
-   * changes.
+   * Resumes from the state in {@code reader}. Later reads through it must see the changes of every
+   * applied entry.
    *
-   * @throws OtherMachineException if the rows are not for this machine
+   * @throws OtherMachineException if the state belongs to another state machine
    */
   public Chassis(StateReader reader, Blueprint blueprint) {
     applied = AppliedMark.read(reader);
@@ -96,10 +95,10 @@ public final class Chassis {
   }
 
   /**
-   * Applies one entry. The caller writes the changes before it applies the next.
+   * Applies one entry. The caller must store the result's changes before it applies the next.
    *
-   * @param withBodies whether to make what commands see that only look (for the node that answers);
-   *     no part of the state
+   * @param withBodies whether to build the reply bodies of read-only commands, which only the node
+   *     that answers the client needs. It does not affect the state.
    */
   public EntryResult apply(Entry entry, boolean withBodies) {
     Moment moment = momentOf(entry);
@@ -167,17 +166,23 @@ public final class Chassis {
         changes);
   }
 
-  /** What it carries. */
+  /** The state machine that this runtime hosts. */
   public Machine machine() {
     return machine;
   }
 
-  /** What the machine can write, if the rows do not have that yet: for an entry to name. */
+  /**
+   * This node's state machine and its version, if the state records another. An upgrade puts it
+   * into a log entry.
+   */
   public Optional<MachineMark> newerMark() {
     return newestMark.equals(mark) ? Optional.empty() : Optional.of(newestMark);
   }
 
-  /** The jar that this node was started with, if the rows do not hold it: for entries to bring. */
+  /**
+   * The jar that this node was started with, if the state holds another or none. An upgrade
+   * replicates it through the log.
+   */
   public Optional<Code> newerCode() {
     return configuredCode.filter(code -> !code.digest().equals(codeDigest));
   }
@@ -195,15 +200,12 @@ public final class Chassis {
         sessions.replyIndexBytes());
   }
 
-  /** Where the machine stands. */
+  /** The last applied entry's index, term and log time, and the state hash after it. */
   public AppliedMark applied() {
     return applied;
   }
 
-  /**
-   * Tells this life of the cluster from others; 0 while the rows have the fourth form, and before
-   * the first entry.
-   */
+  /** The id of the cluster incarnation; 0 in storage format 4, and before the first entry. */
   public long clusterLife() {
     return clusterLife;
   }
@@ -213,7 +215,7 @@ public final class Chassis {
     return sessions.count();
   }
 
-  /** The form of the rows: 4 to 9. */
+  /** The state's storage format, from 4 to {@link #DEVELOPMENT_FORM}. */
   public int rowForm() {
     return Math.max(OLDEST_FORM, rows.form());
   }
@@ -262,8 +264,9 @@ public final class Chassis {
   }
 
   /**
-   * The first entry says which form the rows get; a life that begins later brings those of the
-   * fourth into the fifth, as they are written.
+   * Begins a cluster incarnation, if the entry has one. That needs storage format 5, so a state of
+   * format 4 is raised to it, and each row is converted when it is next written. A first entry
+   * without an incarnation creates a state of format 4.
    */
   private void begin(ClusterLife life, Step step) {
     if (life != null) {
@@ -293,7 +296,7 @@ public final class Chassis {
     }
   }
 
-  /** Stores a part of a jar, if there is one; false if more is to come. */
+  /** Stores the entry's part of a jar, if it has one. Returns false if more parts follow. */
   private boolean take(CodePart part, MachineMark next) {
     if (part == null) {
       return true;
@@ -344,7 +347,7 @@ public final class Chassis {
     }
   }
 
-  /** The mark holds the hash, so it is the one row that the hash leaves out. */
+  /** The {@link AppliedMark} contains the hash, so it is the only row that is not hashed. */
   private Changes close(Moment moment) {
     List<Rows.Row> changed = rows.take();
     byte[] hash = hashes.next(applied.hash(), moment.index(), moment.logTimeMillis(), changed);

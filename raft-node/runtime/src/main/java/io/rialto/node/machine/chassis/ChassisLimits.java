@@ -1,21 +1,22 @@
 package io.rialto.node.machine.chassis;
 
 /**
- * Bounds that decide what the chassis answers; they must be the same on every node.
+ * The limits of the state-machine runtime. They affect results, so they must be the same on every
+ * node.
  *
  * @param sessionsMax open sessions
- * @param sequenceWindow how far a sequence may be above the lowest unanswered one
- * @param requestsMax request ids kept at a time
+ * @param sequenceWindow how far a sequence number may be above the lowest unanswered one
+ * @param requestsMax request ids that are remembered at a time
  */
 public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax) {
 
   public static final ChassisLimits STANDARD =
       new ChassisLimits(10_000, 65_536, ChassisLimits.REQUESTS_MAX);
 
-  /** A session without use ends after this time (docs/concepts/sessions.md). */
+  /** An idle session expires after this time (docs/concepts/sessions.md). */
   public static final long SESSION_LIFE_MILLIS = 24 * 3_600_000L;
 
-  /** Where room for another is needed, the session unused for longest ends, after this time. */
+  /** At the limit of sessions, the least recently used is evicted if it has been idle this long. */
   public static final long SESSION_SPARED_MILLIS = 600_000;
 
   /** Request ids that a cluster keeps. */
@@ -27,10 +28,10 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** A longer step of log time adds only this to steady time ({@link LogClock}). */
   public static final long STEADY_STEP_MILLIS_MAX = 10_000;
 
-  /** So many rewinds of log time are remembered. */
+  /** Rewinds of log time that the state remembers. */
   public static final int REWINDS_KEPT = 100;
 
-  /** Open sessions of one user who is no administrator, from storage format 6 on. */
+  /** Open sessions of one user who is not an administrator, from storage format 6 on. */
   public static final int USER_SESSIONS_MAX = 1_000;
 
   /** Request ids kept for one such user, from format 6 on. */
@@ -39,19 +40,19 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Replies kept in the sessions of one such user, from format 6 on: two full windows. */
   public static final int USER_REPLIES_MAX = 131_072;
 
-  /** A session that keeps fewer replies takes commands whatever its user's other sessions keep. */
+  /** A session with fewer retained replies is exempt from {@link #USER_REPLIES_MAX}. */
   public static final int SESSION_REPLIES_SURE = 64;
 
   /**
-   * From format 6 on, an entry stops expiring sessions, and request ids, once it has deleted so
-   * many rows of either; the next entry follows at once.
+   * Rows that one entry deletes to expire sessions, and as many for request ids, from format 6 on.
+   * The next entry follows at once, and continues.
    */
   public static final int EXPIRY_ROWS_MAX = 16_384;
 
   /** Logins of a user in storage format 5; one more ends the oldest. */
   public static final int LOG_INS_MAX = 16;
 
-  /** The same from format 6 on, for many clients of one user; one more ends the longest unused. */
+  /** Logins of a user from format 6 on, where one more evicts the least recently used. */
   public static final int FLEET_LOG_INS_MAX = 1_024;
 
   /** Valid API keys of one user. They do not count as logins. */
@@ -63,7 +64,7 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** People who can sign up with one invitation. */
   public static final int INVITATION_SEATS_MAX = 10_000;
 
-  /** The longest life of an invitation. */
+  /** The longest lifetime of an invitation. */
   public static final int INVITATION_DAYS_MAX = 365;
 
   /** Characters of a student's real name. */
@@ -81,16 +82,16 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Users on one page of the class list. */
   public static final int STUDENT_PAGE_MAX = 1_000;
 
-  /** The longest life of a login card. */
+  /** The longest lifetime of a login card. */
   public static final int CARD_DAYS_MAX = 14;
 
-  /** The life of a login link. */
+  /** The lifetime of a login link. */
   public static final long LOGIN_LINK_MILLIS = 15 * 60_000;
 
-  /** The state says to so much when a log-in was used last. */
+  /** The resolution with which the state records a login's last use. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 
-  /** Different stores that the archive policy may name in the life of the data. */
+  /** Distinct stores that the archive policy may ever name. */
   public static final int ARCHIVE_STORES_MAX = 64;
 
   /** Separate ranges of the archive that are recorded as missing, and as declared lost. */
@@ -99,18 +100,18 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** The shortest retention period of the audit log. */
   public static final long RETENTION_MILLIS_MIN = 60_000;
 
-  /** The longest one. */
+  /** The longest retention period of the audit log. */
   public static final int RETENTION_DAYS_MAX = 36_600;
 
-  /** Events expire in steps, of which a retention period has at most so many. */
+  /** Audit events expire in steps. A retention period is divided into at most this many. */
   public static final int RETENTION_STEPS = 100;
 
   /** The shortest such step. */
   public static final long RETENTION_STEP_MILLIS_MIN = 5_000;
 
-  /** After the first archive policy, an entry reads so many names out of older audit blocks. */
+  /** User names that one entry collects from older audit blocks, once archiving has begun. */
   public static final int KNOWN_USERS_PER_ENTRY_MAX = 16_384;
 
-  /** The machine's own transaction numbers start here, above all that clients may give. */
+  /** Generated transaction numbers start here, above all that a client may choose. */
   public static final long FIRST_RUNNING_NUMBER = 1_000_000_000_000L;
 }

@@ -5,29 +5,29 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 
 /**
- * A life of the cluster begins: with its first entry, with the one that brings the rows into the
- * fifth form, or with the first after a restore. What clients were told in another life says
- * nothing about this one.
+ * The start of a cluster incarnation. It is carried by a cluster's first entry, by the entry that
+ * raises storage format 4 to 5, and by the first entry after a restore. Replies that clients got
+ * from another incarnation say nothing about this one.
  *
- * @param id tells this life from others; never 0
- * @param firstSession ids of sessions count up from here
- * @param endsSessions whether all open sessions end, since they belong to what was restored
+ * @param id distinguishes this incarnation from others; never 0
+ * @param firstSession session ids count up from here
+ * @param endsSessions whether all open sessions end, because they belong to the restored state
  */
 public record ClusterLife(long id, long firstSession, boolean endsSessions) {
 
-  /** Clients read ids of lives as JSON numbers, which are exact up to here. */
+  /** Clients read incarnation ids as JSON numbers, which are exact up to this value. */
   public static final long ID_MAX = (1L << 53) - 1;
 
-  /** Ids of sessions begin between these: above all that earlier forms have given. */
+  /** The lower bound of {@code firstSession}, above all session ids of earlier formats. */
   public static final long FIRST_SESSION_MIN = 1L << 40;
 
   /**
-   * The bits from here to the 53rd are free for a group's number, in ids of sessions and in running
-   * transaction numbers; clients that read them as JSON have no more.
+   * The upper bound of {@code firstSession}. In session ids and generated transaction numbers, the
+   * higher bits are reserved for a Raft group's number, up to the 53 that JSON keeps exact.
    */
   public static final long FIRST_SESSION_MAX = 1L << 44;
 
-  /** The id of the life that the rows belong to; 0 if they have no fifth form. */
+  /** The id of the state's incarnation; 0 before storage format 5. */
   public static long idIn(StateReader reader) {
     byte[] row = reader.get(Table.META, Keys.LIFE);
     return row == null ? 0 : new RowDecoder(row).number();

@@ -11,11 +11,11 @@ import java.util.List;
 /**
  * Lets a number of people sign up as traders. Times are milliseconds of log time.
  *
- * @param secret its SHA-256, in hex
- * @param endMillis the last millisecond at which it counts
- * @param life the cluster incarnation in which it counts, because a restore forgets revocations and
- *     taken seats; 0 once it is revoked
- * @param group of those who accept it; empty for none, as always before storage format 10
+ * @param secret the SHA-256 of the invitation's secret, in hex
+ * @param endMillis the last millisecond at which it is valid
+ * @param life the cluster incarnation in which it is valid, because a restore forgets revocations
+ *     and taken seats; 0 once it is revoked
+ * @param group the group of those who accept it; empty for none, as always before storage format 10
  */
 public record Invitation(
     String secret,
@@ -28,7 +28,7 @@ public record Invitation(
     String group)
     implements Body {
 
-  /** So many of the hash's first digits are the id. */
+  /** The id is this many leading digits of the secret's hash. */
   public static final int ID_LENGTH = 12;
 
   /** Clients see these names. */

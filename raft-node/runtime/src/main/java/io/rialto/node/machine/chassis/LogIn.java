@@ -4,12 +4,14 @@ import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 
 /**
- * One log-in of a user, known by the SHA-256 of its secret, in hex. It counts while its user has
- * the version that it was made with. Times are milliseconds of log time.
+ * A login or an API key of a user. It becomes invalid when the user's version changes, as at a
+ * change of password. Times are milliseconds of log time.
  *
- * @param usedMillis when it was used last, to {@link MachineLimits#LOG_IN_USE_MILLIS}
- * @param endMillis the last millisecond at which it counts
- * @param life the cluster incarnation that made it; 0 before storage format 7. A token names one
+ * @param secret the SHA-256 of the token's secret, in hex
+ * @param version the user's version when the login was made
+ * @param usedMillis its last use, with a resolution of {@link ChassisLimits#LOG_IN_USE_MILLIS}
+ * @param endMillis the last millisecond at which it is valid
+ * @param life the cluster incarnation that issued it; 0 before storage format 7. A token names one
  *     too, but its holder can edit that.
  * @param key null unless it is an API key
  */
@@ -49,12 +51,12 @@ public record LogIn(
     return row.toBytes();
   }
 
-  /** After a rewind of log time, that can be before it was made. */
+  /** After a rewind of log time, a use can precede the creation, which then moves back too. */
   LogIn usedAt(long millis) {
     return new LogIn(secret, version, Math.min(madeMillis, millis), millis, endMillis, life, key);
   }
 
-  /** Whether a use at this time is worth noting. */
+  /** Whether the recorded use is so old that a use at this time should be written to the log. */
   public boolean isUseWorthNoting(long logTimeMillis) {
     return logTimeMillis - usedMillis >= ChassisLimits.LOG_IN_USE_MILLIS;
   }

@@ -1,17 +1,17 @@
 package io.rialto.node.machine.chassis;
 
 /**
- * What users may do (docs/operating/users.md). Everybody trades with their own account. Numbers are
- * those of stored rows: never change them.
+ * A user's role (docs/operating/users.md). Users of every role can trade with their own account.
+ * The numbers are stored, so never change them.
  */
 public enum Role {
-  /** Nothing more. */
+  /** Has no rights beyond the user's own account. */
   TRADER(1),
-  /** Sees every account. */
+  /** May also read every account. */
   VIEWER(2),
-  /** Gives orders to the cluster: who leads, snapshots, the form of rows. */
+  /** May also operate the cluster: transfer leadership, take snapshots, raise the format. */
   OPERATOR(3),
-  /** All of that, everybody's account, and who the users are. */
+  /** Has the rights of all other roles, may act for any account, and manages users. */
   ADMINISTRATOR(4);
 
   private final int number;

@@ -5,16 +5,16 @@ import io.rialto.node.machine.rows.RowEncoder;
 import java.util.Locale;
 
 /**
- * Somebody who may log in. The account of the same name is theirs.
+ * A user, who owns the account of the same name.
  *
- * @param isPremium the tier: premium, or free
- * @param version goes up with each change that ends the user's log-ins
+ * @param isPremium whether the tier is premium rather than free
+ * @param version increases with each change that ends the user's logins
  * @param isDisabled whether the user may not log in
- * @param password as whoever hashed it wants it back; empty for none
- * @param code SHA-256, in hex, of a code with which a password may be set; empty for none
- * @param codeEndMillis the last millisecond of log time at which the code counts
- * @param cardLife if the code is a login card, the cluster incarnation in which it counts, because
- *     a restore forgets its use and revocation; else 0
+ * @param password the encoded password hash, which is opaque to the runtime; empty for none
+ * @param code the SHA-256, in hex, of a one-time code for setting a password; empty for none
+ * @param codeEndMillis the last millisecond of log time at which the code is valid
+ * @param cardLife if the code is a login card, the cluster incarnation in which it is valid,
+ *     because a restore forgets its use and revocation; else 0
  */
 public record User(
     String id,
@@ -30,12 +30,12 @@ public record User(
   private static final byte BY_NAME = 1;
   private static final byte BY_LIKENESS = 2;
 
-  /** Where the keys of users begin and end; behind them stand what their names look like. */
+  /** The start of the users' key range. The index of look-alike names follows that range. */
   static final byte[] KEYS_START = {BY_NAME};
 
   static final byte[] KEYS_END = {BY_LIKENESS};
 
-  /** Names that differ in case only are one user's. */
+  /** Names that differ only in case have the same key. */
   static byte[] key(String id) {
     return new RowEncoder().byte1(BY_NAME).rawText(lowerCase(id)).toBytes();
   }
@@ -53,7 +53,7 @@ public record User(
     return new RowEncoder().byte1(BY_LIKENESS).rawText(likeness(id)).byte1(1).toBytes();
   }
 
-  /** The same for all names that are taken for one another in many typefaces. */
+  /** Maps names that look alike in many typefaces, such as "bill" and "b1ll", to one string. */
   static String likeness(String id) {
     return lowerCase(id)
         .replaceAll("[i1|!]", "l")
@@ -101,7 +101,7 @@ public record User(
     return (isCodeACard() ? row.number(cardLife) : row).toBytes();
   }
 
-  /** The same with what is no secret changed; log-ins go on only if rights stay as they are. */
+  /** A copy with these settings. Changing the role or {@code isDisabled} ends the user's logins. */
   User with(Role newRole, boolean newPremium, boolean newDisabled) {
     long next = newRole == role && newDisabled == isDisabled ? version : version + 1;
     User after =
@@ -111,7 +111,7 @@ public record User(
     return isCodeACard() && newRole != role ? after.withCode("", 0) : after;
   }
 
-  /** The same with a new password, which ends all log-ins and the code. */
+  /** A copy with a new password hash, which ends all logins and the one-time code. */
   User withPassword(String newPassword) {
     return new User(id, role, isPremium, version + 1, isDisabled, newPassword, "", 0, 0);
   }
@@ -129,7 +129,7 @@ public record User(
     return cardLife != 0;
   }
 
-  /** Whether there is a code that counts at this log time, in this cluster incarnation. */
+  /** Whether the user has a code that is valid at this log time, in this cluster incarnation. */
   public boolean hasCode(long logTimeMillis, long clusterLife) {
     return logTimeMillis <= codeEndMillis && (!isCodeACard() || cardLife == clusterLife);
   }
