@@ -18,7 +18,7 @@ final class MoveOrders implements AutoCloseable {
   /** The first storage format that records moves. */
   static final int FORMAT = 10;
 
-  static final String OLDER_FORMATS = "docs/operating/upgrade.md#addresses-before-format-10";
+  static final String OLDER_FORMATS = "docs/operating/upgrade-0.5.md#addresses-before-format-10";
 
   private static final Set<Status.Code> NEVER_ALLOWED =
       Set.of(

@@ -228,7 +228,7 @@ public final class MovedStart implements AutoCloseable {
                   + " cannot move before storage format "
                   + firstFormat
                   + ": start it at its old address, and see"
-                  + " docs/operating/upgrade.md#addresses-before-format-10";
+                  + " docs/operating/upgrade-0.5.md#addresses-before-format-10";
       return false;
     }
     var channel = peers.channel(membership.locate(asked.get(id)));
