@@ -193,6 +193,18 @@
                 </configuration>
               </execution>
               <execution>
+                <id>manual</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${project.basedir}/src/main/ant/programs.xml" target="manual"/>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
                 <id>licence-list</id>
                 <phase>package</phase>
                 <goals>

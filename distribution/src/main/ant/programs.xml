@@ -66,6 +66,33 @@
     </copy>
   </target>
 
+  <!-- The manual, with the schemas, examples and READMEs that users' pages link to, at their paths in the checkout. -->
+  <target name="manual">
+    <delete dir="target/manual"/>
+    <copy todir="target/manual">
+      <fileset dir="..">
+        <include name="docs/**"/>
+        <include name="CHANGELOG.md"/>
+        <include name="LICENSE"/>
+        <include name="SECURITY.md"/>
+        <include name="chaos/bench/*.md"/>
+        <include name="chaos/checker/README.md"/>
+        <include name="examples/*/README.md"/>
+        <include name="examples/*/src/main/protobuf/*.proto"/>
+        <include name="examples/trading-bot/bot.ts"/>
+        <include name="proto/src/main/protobuf/*.proto"/>
+        <include name="quote-proxy/README.md"/>
+        <include name="raft-node/ratis/README.md"/>
+        <include name="workloads/files/*"/>
+      </fileset>
+    </copy>
+    <exec executable="${java.home}/bin/java" failonerror="true">
+      <arg value="-XX:TieredStopAtLevel=1"/>
+      <arg file="src/main/ant/UnlinkSources.java"/>
+      <arg file="target/manual"/>
+    </exec>
+  </target>
+
   <!-- Maven does not know of the libraries inside ratis-thirdparty-misc, but that jar lists them. -->
   <target name="licence-list">
     <concat destfile="target/notices/THIRD-PARTY.txt" encoding="UTF-8">

@@ -13,18 +13,6 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>../LICENSE</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../CHANGELOG.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../SECURITY.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>../examples/bookstore/target/bookstore.jar</source>
       <outputDirectory>machines</outputDirectory>
       <fileMode>0644</fileMode>
@@ -69,12 +57,6 @@
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <fileSet>
-      <directory>../workloads/files</directory>
-      <outputDirectory>workloads/files</outputDirectory>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
     <!-- Alerts and a dashboard for who has Prometheus. -->
     <fileSet>
       <directory>monitoring</directory>
@@ -92,20 +74,10 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- Messages point to its pages. -->
+    <!-- Messages point to its pages. programs.xml says what belongs to it, such as the licence and the workload files. -->
     <fileSet>
-      <directory>../docs</directory>
-      <outputDirectory>docs</outputDirectory>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <!-- The manual links to these for the jars in machines/. -->
-    <fileSet>
-      <directory>../examples</directory>
-      <includes>
-        <include>*/README.md</include>
-      </includes>
-      <outputDirectory>examples</outputDirectory>
+      <directory>target/manual</directory>
+      <outputDirectory/>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -94,17 +95,7 @@ class DocumentsTest {
 
   @Test
   void everyLinkInADocumentLeadsSomewhere() throws IOException {
-    List<String> broken = new ArrayList<>();
-    for (Path document : documents()) {
-      for (MatchResult link : matches(LINK, document)) {
-        String target = link.group(1);
-        Path page = target.isEmpty() ? document : document.resolveSibling(target);
-        if (!target.contains("://") && !resolves(page, link.group(2))) {
-          broken.add(ROOT.relativize(document) + " links to " + link.group());
-        }
-      }
-    }
-    assertThat(broken).isEmpty();
+    assertThat(brokenLinks(ROOT, documents())).isEmpty();
   }
 
   /** Released alerts link to metrics.md#alerts, as today's do. */
@@ -137,6 +128,22 @@ class DocumentsTest {
     List<Path> listed =
         matches(LINK, index).stream().map(link -> index.resolveSibling(link.group(1))).toList();
     assertThat(files("docs", ".md")).filteredOn(page -> !page.equals(index)).isSubsetOf(listed);
+  }
+
+  /** The relative links of these documents that lead to no file or heading below the root. */
+  static List<String> brokenLinks(Path root, Collection<Path> documents) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path document : documents) {
+      for (MatchResult link : matches(LINK, document)) {
+        String target = link.group(1);
+        Path page = target.isEmpty() ? document : document.resolveSibling(target);
+        if (!target.contains("://")
+            && !(page.normalize().startsWith(root.normalize()) && resolves(page, link.group(2)))) {
+          broken.add(root.relativize(document) + " links to " + link.group());
+        }
+      }
+    }
+    return broken;
   }
 
   /** The pattern's groups are a path from the root and an optional anchor. */
