@@ -34,7 +34,8 @@ class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
-  private static final Pattern PAGE = Pattern.compile("\\b(docs/[a-z/-]+\\.md)(?:#([a-z0-9-]+))?");
+  private static final Pattern PAGE =
+      Pattern.compile("\\b(docs/[a-z0-9./-]+\\.md)(?:#([a-z0-9-]+))?");
 
   /** A path from the root. One that continues a variable or another path does not match. */
   private static final Pattern README =
