@@ -1,5 +1,6 @@
 package io.rialto.node.access;
 
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import java.nio.charset.StandardCharsets;
@@ -49,11 +50,7 @@ public final class PasswordThread implements Hashing, AutoCloseable {
               return offerFirst(task);
             }
           },
-          task -> {
-            Thread made = new Thread(task, "rialto-password");
-            made.setDaemon(true);
-            return made;
-          });
+          Schedulers.daemonThreads("rialto-password"));
 
   public PasswordThread() {
     function = this::argon2;

@@ -7,6 +7,7 @@ import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.NodeStatus;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -48,13 +48,7 @@ public final class Bootstrap implements AutoCloseable {
   private final boolean isNewcomer;
   private final Set<String> neverHeldData;
   private final PeerStatusClient peers;
-  private final ScheduledExecutorService looks =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "rialto-birth");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService looks = Schedulers.daemon("rialto-birth");
   private volatile boolean blank;
   private volatile boolean closed;
   private volatile String reason;

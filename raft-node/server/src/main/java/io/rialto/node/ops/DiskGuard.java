@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -77,13 +76,7 @@ public final class DiskGuard implements AutoCloseable {
   private final Disk disk;
   private final BooleanSupplier giveWay;
   private final Consumer<String> halt;
-  private final ScheduledExecutorService looks =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "rialto-disk");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService looks = Schedulers.daemon("rialto-disk");
   private Level level = Level.ENOUGH;
   private int looksToRest;
   private volatile String lowSpace;

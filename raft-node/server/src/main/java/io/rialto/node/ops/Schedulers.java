@@ -3,6 +3,7 @@ package io.rialto.node.ops;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 
 /** Threads for periodic work. */
 public final class Schedulers {
@@ -10,12 +11,16 @@ public final class Schedulers {
 
   /** One thread, which does not keep the process alive. */
   public static ScheduledExecutorService daemon(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newSingleThreadScheduledExecutor(daemonThreads(name));
+  }
+
+  /** Makes threads that all have this name and do not keep the process alive. */
+  public static ThreadFactory daemonThreads(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
   }
 
   /**
@@ -23,10 +28,6 @@ public final class Schedulers {
    * run them on the common pool's only thread, which delayed replies need too.
    */
   public static Executor threadPerTask(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      thread.start();
-    };
+    return task -> daemonThreads(name).newThread(task).start();
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Schedulers;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,12 +34,7 @@ public final class Responder implements AutoCloseable {
 
   // Unbounded in itself; answers are bounded by the commands accepted.
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread made = new Thread(task, "rialto-responder");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadExecutor(Schedulers.daemonThreads("rialto-responder"));
   private final Set<Outbox> toFlush = new LinkedHashSet<>();
 
   /** Held while answers run; guards {@link #toFlush}. */

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.ops.Schedulers;
 import java.util.EnumSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -33,12 +34,7 @@ public final class EntriesAtOnce implements GrpcServices.Customizer, ServerCallE
 
   /** They end by themselves when idle; calls report their end even after the node has closed. */
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "raft-entries");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(Schedulers.daemonThreads("raft-entries"));
 
   /**
    * @param others go on doing what they do

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.ops.Schedulers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +40,7 @@ public final class SilentPeers implements AutoCloseable {
    * for it. There are few at once, as each comes {@link #silentMillis} after the one before.
    */
   private final ExecutorService renewals =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "raft-renewal");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(Schedulers.daemonThreads("raft-renewal"));
 
   private final Map<RaftPeerId, Long> renewedNanos = new HashMap<>();
   private long ledNanos = System.nanoTime();

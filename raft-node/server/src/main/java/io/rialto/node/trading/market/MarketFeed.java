@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.quotes.ListedCompany;
 import io.rialto.proto.quotes.ListingsPart;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -42,13 +42,7 @@ public final class MarketFeed implements AutoCloseable {
 
   private final ProxyChannels proxies;
   private final PastPriceCache pastPrices;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "rialto-listings");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Schedulers.daemon("rialto-listings");
 
   private volatile QuoteProxyStatus status = QuoteProxyStatus.getDefaultInstance();
 

@@ -3,6 +3,7 @@ package io.rialto.node.trading.quotes;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
 import io.rialto.proto.cluster.PriceHealth;
@@ -43,13 +44,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   private final LongSupplier nanos;
   private final ClockAlarm clockAlarm;
   private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(
-          1,
-          task -> {
-            Thread made = new Thread(task, "rialto-quote-desk");
-            made.setDaemon(true);
-            return made;
-          });
+      new ScheduledThreadPoolExecutor(1, Schedulers.daemonThreads("rialto-quote-desk"));
   private final Map<String, Flight> flights = new ConcurrentHashMap<>();
   private final ArrayDeque<Flight> commandsWaiting = new ArrayDeque<>();
   private final ArrayDeque<Flight> refreshesWaiting = new ArrayDeque<>();
