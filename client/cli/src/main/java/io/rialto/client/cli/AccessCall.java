@@ -9,11 +9,13 @@ import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What the verbs about users and log-ins have in common. */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
 abstract class AccessCall {
 
   @Spec CommandSpec spec;

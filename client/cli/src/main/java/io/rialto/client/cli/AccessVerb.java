@@ -45,8 +45,6 @@ final class AccessVerb implements Runnable {
 
   @Command(
       name = "show",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Shows whether authentication is enabled, and who you are logged in as.")
   static final class Show extends AccessCall implements Callable<Integer> {
     @Override
@@ -92,8 +90,6 @@ final class AccessVerb implements Runnable {
   @Command(
       name = "close",
       aliases = "enable",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = {
         "Enables authentication. From one log index on, every client must log in. Creates"
             + " the administrator if necessary, and sets that user's password."
@@ -129,8 +125,6 @@ final class AccessVerb implements Runnable {
   @Command(
       name = "open",
       aliases = "disable",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Disables authentication: every client that can connect is an administrator.")
   static final class Open extends AccessCall implements Callable<Integer> {
     @Override
@@ -144,8 +138,6 @@ final class AccessVerb implements Runnable {
 
   @Command(
       name = "sign-up",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Allows or forbids self-registration of traders. Also enables authentication if"
               + " it is disabled.")

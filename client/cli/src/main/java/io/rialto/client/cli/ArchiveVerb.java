@@ -48,8 +48,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "set",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Turns archiving on, or changes where and when. Nodes delete events only after every"
               + " voter has read them back from the store. S3 credentials come from each node's"
@@ -102,8 +100,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "off",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Stops archiving. What is archived stays in the store, and is still read from it.")
   static final class Off extends AccessCall implements Callable<Integer> {
@@ -118,8 +114,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "status",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Shows the policy or the retention period, how far archiving has come, and what holds it up. Exits with 1 if a segment is missing and not declared lost.")
   static final class Status extends AccessCall implements Callable<Integer> {
@@ -146,8 +140,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "list",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Prints the key of each object that this cluster refers to, oldest first.")
   static final class ListObjects extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object, with ranges, sizes and hashes.")
@@ -172,8 +164,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "declare-lost",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Accepts that the missing segments in a range are lost or expired, which ends their alarm."
               + " It deletes nothing, and leaves intact segments alone.")
@@ -206,8 +196,6 @@ final class ArchiveVerb implements Runnable {
 
   @Command(
       name = "verify",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Has a node read every archived object from the current store and check its SHA-256. Exits with 1 if one is"
               + " missing or damaged.")

@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
 /** {@code class cards}. */
 @Command(
     name = "cards",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Makes and prints login cards, whose codes cannot be shown again. A new card replaces its"
             + " student's earlier one.")

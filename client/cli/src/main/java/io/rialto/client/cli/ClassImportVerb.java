@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
 /** {@code class import}. */
 @Command(
     name = "import",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Creates and updates students from a roster, after a preview. Importing again creates no"
             + " duplicate and changes no password.")

@@ -39,8 +39,6 @@ final class InvitationsVerb implements Runnable {
 
   @Command(
       name = "create",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Creates an invitation and prints its link, which cannot be shown again.")
   static final class Create extends KeysVerb.KeyCall {
     @Option(
@@ -96,11 +94,7 @@ final class InvitationsVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "list",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Lists the invitations, newest first.")
+  @Command(name = "list", description = "Lists the invitations, newest first.")
   static final class Show extends KeysVerb.KeyCall {
     @Override
     public Integer call() {
@@ -133,11 +127,7 @@ final class InvitationsVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "revoke",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Ends an invitation. Those who have signed up stay.")
+  @Command(name = "revoke", description = "Ends an invitation. Those who have signed up stay.")
   static final class Revoke extends KeysVerb.KeyCall {
     @Parameters(paramLabel = "ID", description = "As invitations list shows it.")
     private String id;

@@ -48,8 +48,6 @@ final class KeysVerb implements Runnable {
 
   @Command(
       name = "create",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Creates a key and prints its secret, which cannot be shown again.")
   static final class Create extends KeyCall {
     @Parameters(paramLabel = "NAME", description = "Letters, digits, '.', '_' and '-'.")
@@ -80,11 +78,7 @@ final class KeysVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "list",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Lists the valid keys.")
+  @Command(name = "list", description = "Lists the valid keys.")
   static final class Show extends KeyCall {
     @Option(names = "--user", paramLabel = "USER", description = OWNER)
     private String owner = "";
@@ -115,11 +109,7 @@ final class KeysVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "revoke",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Ends a key and its open streams.")
+  @Command(name = "revoke", description = "Ends a key and its open streams.")
   static final class Revoke extends KeyCall {
     @Parameters(paramLabel = "NAME", description = "The key's name.")
     private String name;

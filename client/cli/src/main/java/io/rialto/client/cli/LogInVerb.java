@@ -21,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code login}. */
 @Command(
     name = "login",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Logs in to the cluster. Later subcommands for the same cluster act as this user."
           + " The token is stored under ~/.rialto/logins, readable only by you."

@@ -8,11 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** {@code logout}. */
-@Command(
-    name = "logout",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Logs out and deletes the stored token.")
+@Command(name = "logout", description = "Logs out and deletes the stored token.")
 final class LogOutVerb extends AccessCall implements Callable<Integer> {
 
   @Override

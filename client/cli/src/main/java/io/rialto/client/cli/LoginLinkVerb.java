@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 /** {@code users link}. */
 @Command(
     name = "link",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Prints a link that logs a browser in to the console as you. It works once, within 15"
             + " minutes, and replaces your earlier link. Needs storage format 10.")

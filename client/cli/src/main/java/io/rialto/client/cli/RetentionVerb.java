@@ -13,8 +13,6 @@ import picocli.CommandLine.Parameters;
 /** {@code archive retention}: has old audit events deleted, in a cluster without an archive. */
 @Command(
     name = "retention",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Deletes audit events for good once they are older than TIME, instead of archiving them."
             + " It asks first. For administrators; needs storage format 10.")

@@ -34,8 +34,6 @@ final class TiersVerb implements Runnable {
 
   @Command(
       name = "set",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Changes a tier's limits. Those that are not given stay unchanged. They apply once"
               + " authentication is enabled, and never to administrators.")
@@ -110,11 +108,7 @@ final class TiersVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "show",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Shows the limits of both tiers.")
+  @Command(name = "show", description = "Shows the limits of both tiers.")
   static final class Show extends AccessCall implements Callable<Integer> {
     private static final String LINE = "%-8s %-8s %-11s %-10s %s";
 

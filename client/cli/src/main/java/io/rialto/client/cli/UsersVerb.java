@@ -91,11 +91,7 @@ final class UsersVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "add",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Creates a user, who then needs a code to set a password.")
+  @Command(name = "add", description = "Creates a user, who then needs a code to set a password.")
   static final class Add extends Put {
 
     @Option(names = "--premium", description = "Put the user in the premium tier.")
@@ -111,8 +107,6 @@ final class UsersVerb implements Runnable {
 
   @Command(
       name = "change",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Changes a user's role, tier or status. Settings that are not given stay"
               + " unchanged. A role change or --disable ends the user's logins.")
@@ -157,8 +151,6 @@ final class UsersVerb implements Runnable {
 
   @Command(
       name = "password",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description = "Prints a code, valid for one hour, for setting or resetting a password.")
   static final class Password extends AccessCall implements Callable<Integer> {
 
@@ -177,11 +169,7 @@ final class UsersVerb implements Runnable {
     }
   }
 
-  @Command(
-      name = "list",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
-      description = "Lists all users.")
+  @Command(name = "list", description = "Lists all users.")
   static final class Listing extends AccessCall implements Callable<Integer> {
     private static final String LINE = "%-24s %-14s %-8s %-12s %s";
 
@@ -214,8 +202,6 @@ final class UsersVerb implements Runnable {
 
   @Command(
       name = "log",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       description =
           "Shows the access log. It lists successful and refused logins, changes to users,"
               + " and actions on behalf of other users, oldest first.")

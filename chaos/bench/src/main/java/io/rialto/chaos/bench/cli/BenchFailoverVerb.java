@@ -4,7 +4,6 @@ import io.rialto.chaos.bench.FailoverBench;
 import io.rialto.chaos.bench.FailoverOutcome;
 import io.rialto.chaos.bench.FailoverPlan;
 import io.rialto.chaos.bench.FailoverText;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,15 +11,13 @@ import picocli.CommandLine.Option;
 /** {@code bench failover}. */
 @Command(
     name = "failover",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures failover time on a temporary cluster. Kills the leader repeatedly with"
           + " SIGKILL under sustained load, and measures the time until a command sent after"
           + " the kill is acknowledged. Also counts elections that no kill caused.",
       "Stops all processes that it started before it exits."
     })
-final class BenchFailoverVerb implements Callable<Integer> {
+final class BenchFailoverVerb extends BenchSubcommand {
 
   /** A restarted node has to keep up while its code is still cold. */
   private static final int COMMANDS_PER_SECOND = 200;

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,20 +24,17 @@ import picocli.CommandLine.Spec;
 /** {@code bench figures}. */
 @Command(
     name = "figures",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Regenerates the figures of docs/performance.md in a checkout. Runs each part's benchmarks,"
           + " stores their results in docs/figures for this major version of the JDK, and renders"
           + " the tables and charts. A part takes up to 70 minutes; the first four need etcd."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the page is up to date",
       "2:invalid options",
       "3:a run failed or was void; the page keeps that part's earlier figures"
     })
-final class BenchFiguresVerb implements Callable<Integer> {
+final class BenchFiguresVerb extends BenchSubcommand {
 
   @Spec private CommandSpec spec;
 

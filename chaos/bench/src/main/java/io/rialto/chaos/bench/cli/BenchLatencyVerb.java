@@ -1,6 +1,5 @@
 package io.rialto.chaos.bench.cli;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,15 +10,13 @@ import picocli.CommandLine.Spec;
 /** {@code bench latency}. */
 @Command(
     name = "latency",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures latency at a fixed request rate on a temporary cluster. Sends the"
           + " command mix of the real workloads, orders or transfers in an open loop and,"
           + " after a warm-up, measures each command from its scheduled send time.",
       "Stops all processes that it started before it exits."
     })
-final class BenchLatencyVerb implements Callable<Integer> {
+final class BenchLatencyVerb extends BenchSubcommand {
 
   @Spec private CommandSpec spec;
 

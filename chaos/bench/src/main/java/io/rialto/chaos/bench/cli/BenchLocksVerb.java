@@ -2,7 +2,6 @@ package io.rialto.chaos.bench.cli;
 
 import io.rialto.chaos.bench.LocksBench;
 import io.rialto.chaos.bench.LocksOutcome;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -10,22 +9,19 @@ import picocli.CommandLine.Option;
 /** {@code bench locks}. */
 @Command(
     name = "locks",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures the hand-overs of one lock among eight contenders, on a temporary three-node"
           + " cluster of the example lock service. Then measures the leader's heap and threads"
           + " while 1,000 clients wait.",
       "Stops all processes that it started before it exits."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; the lock had one holder at a time, and the fencing tokens grew",
       "1:measured, but one of these checks failed",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchLocksVerb implements Callable<Integer> {
+final class BenchLocksVerb extends BenchSubcommand {
 
   @Option(
       names = "--seconds",

@@ -7,7 +7,6 @@ import picocli.CommandLine.Option;
 
 /** What measurements of a cluster with a state of some size take. */
 @Command(
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; no command was lost or duplicated, and the replicas are identical",
       "1:measured, but one of these checks failed",

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,15 +21,12 @@ import picocli.CommandLine.Spec;
 /** {@code bench quotes}. */
 @Command(
     name = "quotes",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures the cost of quotes on a temporary cluster. Replays a workload, compares"
           + " the number of upstream quote requests with the number that the audit log shows"
           + " were needed, and reports the latency of commands that need a price.",
       "Stops all processes that it started before it exits."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; every command was answered correctly and exactly once, and the"
           + " replicas are identical",
@@ -38,7 +34,7 @@ import picocli.CommandLine.Spec;
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchQuotesVerb implements Callable<Integer> {
+final class BenchQuotesVerb extends BenchSubcommand {
 
   @Spec private CommandSpec spec;
 

@@ -7,7 +7,6 @@ import io.rialto.chaos.bench.RankingOutcome;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,22 +14,19 @@ import picocli.CommandLine.Option;
 /** {@code bench ranking}. */
 @Command(
     name = "ranking",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures how rankings affect the latency of commands. Uses a temporary cluster, and"
           + " alternates windows of deposits alone with windows in which a client also reads"
           + " whole rankings from the leader without a pause.",
       "Stops all processes that it started before it exits."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; every command was done, and every ranking was complete",
       "1:measured, but one of these checks failed",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchRankingVerb implements Callable<Integer> {
+final class BenchRankingVerb extends BenchSubcommand {
   private static final int IN_FLIGHT = 40_000;
 
   @Option(

@@ -7,7 +7,6 @@ import io.rialto.chaos.bench.RefusalsOutcome;
 import io.rialto.chaos.bench.plan.LoadExtras;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,22 +14,19 @@ import picocli.CommandLine.Option;
 /** {@code bench refusals}. */
 @Command(
     name = "refusals",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures how refused calls affect a trader's latency. Uses a temporary cluster"
           + " with TLS and authentication, and compares the trader alone with the trader"
           + " while other clients send unauthorized calls in that trader's name.",
       "Stops all processes that it started before it exits."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; no unauthorized call was served",
       "1:measured, but an unauthorized call was served, or no command was answered",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchRefusalsVerb implements Callable<Integer> {
+final class BenchRefusalsVerb extends BenchSubcommand {
   private static final int NODES = 3;
   private static final int IN_FLIGHT = 4_096;
 

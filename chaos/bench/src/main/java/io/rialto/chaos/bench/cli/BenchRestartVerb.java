@@ -3,22 +3,19 @@ package io.rialto.chaos.bench.cli;
 import io.rialto.chaos.bench.BenchText;
 import io.rialto.chaos.bench.RestartBench;
 import io.rialto.chaos.bench.outcome.RestartOutcome;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code bench restart}. */
 @Command(
     name = "restart",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures restart time on a temporary cluster. Kills one node and then all nodes"
           + " with SIGKILL under sustained load, and measures the time until they serve"
           + " requests again.",
       "Stops all processes that it started before it exits."
     })
-final class BenchRestartVerb implements Callable<Integer> {
+final class BenchRestartVerb extends BenchSubcommand {
 
   /** Leaves the processors room: else the figure tells who gets them. */
   private static final int COMMANDS_PER_SECOND = 250;

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Spec;
 /** {@code bench scale}. */
 @Command(
     name = "scale",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Ramps load up and down with Locust through HAProxy, adds and removes gateways as"
           + " Kubernetes' autoscaler would, kills the leader, and checks every balance.",
@@ -31,14 +28,13 @@ import picocli.CommandLine.Spec;
       "Needs haproxy, locust, taskset, and Linux control groups for the gateways' CPU quota."
           + " Takes about seven minutes."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; no request failed, and all balances are right",
       "1:measured, but one of these checks failed, or two gateways did not saturate",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchScaleVerb implements Callable<Integer> {
+final class BenchScaleVerb extends BenchSubcommand {
   @Spec private CommandSpec spec;
 
   @Option(

@@ -3,22 +3,19 @@ package io.rialto.chaos.bench.cli;
 import io.rialto.chaos.bench.BenchText;
 import io.rialto.chaos.bench.SnapshotBench;
 import io.rialto.chaos.bench.outcome.SnapshotOutcome;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code bench snapshot}. */
 @Command(
     name = "snapshot",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures the cost of snapshots on a temporary cluster. Under sustained load,"
           + " measures how long a snapshot pauses the state machine, and how long a node with"
           + " an empty disk takes to catch up.",
       "Stops all processes that it started before it exits."
     })
-final class BenchSnapshotVerb implements Callable<Integer> {
+final class BenchSnapshotVerb extends BenchSubcommand {
 
   private static final int COMMANDS_PER_SECOND = 1_000;
 

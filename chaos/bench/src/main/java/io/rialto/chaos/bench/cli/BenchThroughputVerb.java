@@ -1,21 +1,18 @@
 package io.rialto.chaos.bench.cli;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code bench throughput}. */
 @Command(
     name = "throughput",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures throughput on a temporary cluster. Keeps --in-flight commands in flight and,"
           + " after a warm-up, reports throughput, latency and CPU time. Sends the real"
           + " workloads' mix, orders or transfers.",
       "Stops all processes that it started before it exits."
     })
-final class BenchThroughputVerb implements Callable<Integer> {
+final class BenchThroughputVerb extends BenchSubcommand {
 
   @Mixin private LoadOptions options;
 

@@ -6,7 +6,6 @@ import io.rialto.chaos.bench.AgingBench;
 import io.rialto.chaos.bench.AgingOutcome;
 import io.rialto.chaos.bench.TransfersBench;
 import io.rialto.chaos.bench.TransfersOutcome;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,22 +13,19 @@ import picocli.CommandLine.Option;
 /** {@code bench transfers}. */
 @Command(
     name = "transfers",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Measures the rate and the disk use of transfers with distinct client ids. Uses a"
           + " temporary cluster with the default heap, and repeats the first transfer"
           + " at the end.",
       "Stops all processes that it started before it exits."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; each transfer was applied once, and the replicas are identical",
       "1:measured, but one of these checks failed",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
-final class BenchTransfersVerb implements Callable<Integer> {
+final class BenchTransfersVerb extends BenchSubcommand {
 
   @Option(
       names = "--transfers",

@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
 
 /** What measurements of a load take, and how they are carried through. */
 @Command(
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; the replicas are identical",
       "1:measured, but the replicas differ",

@@ -9,7 +9,6 @@ import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,14 +19,12 @@ import picocli.CommandLine.Spec;
 /** {@code cluster add}. */
 @Command(
     name = "add",
-    mixinStandardHelpOptions = true,
     description = {
       "Adds a node to the running cluster. Returns when the new node is a voting member, or a read replica that is ready.",
       NewcomerByHand.HOW
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
-final class ClusterAddVerb implements Callable<Integer> {
+final class ClusterAddVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 

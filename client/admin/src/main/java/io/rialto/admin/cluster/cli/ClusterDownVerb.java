@@ -13,7 +13,6 @@ import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,18 +22,16 @@ import picocli.CommandLine.Spec;
 /** {@code cluster down}. */
 @Command(
     name = "down",
-    mixinStandardHelpOptions = true,
     description = {
       "Stops all processes of the cluster and keeps its data. Sends SIGTERM, then"
           + " SIGKILL after a grace period, and returns when all processes have exited."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all processes have exited",
       "1:there is no cluster, or it could not be stopped",
       "2:invalid options"
     })
-final class ClusterDownVerb implements Callable<Integer> {
+final class ClusterDownVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 

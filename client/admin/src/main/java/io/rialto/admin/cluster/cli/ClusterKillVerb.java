@@ -7,9 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code cluster kill}. */
 @Command(
     name = "kill",
-    mixinStandardHelpOptions = true,
     description = "Kills a process with SIGKILL to simulate a crash. Returns when it has exited.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterKillVerb extends MemberVerb {
 

@@ -7,9 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code cluster lead}. */
 @Command(
     name = "lead",
-    mixinStandardHelpOptions = true,
     description = "Transfers leadership to a node. Returns when that node is the leader.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterLeadVerb extends NodeOrderVerb {
 

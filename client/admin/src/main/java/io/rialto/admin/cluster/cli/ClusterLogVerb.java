@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,11 +21,9 @@ import picocli.CommandLine.Spec;
 /** {@code cluster log}. */
 @Command(
     name = "log",
-    mixinStandardHelpOptions = true,
     description = "Prints the log output of a cluster process.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:printed", "1:no such process, or it has no log", "2:invalid options"})
-final class ClusterLogVerb implements Callable<Integer> {
+final class ClusterLogVerb extends ClusterSubcommand {
 
   private static final long LOOK_EVERY_MILLIS = 200;
   private static final int BUFFER_BYTES = 64 * 1024;

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code cluster move}. */
 @Command(
     name = "move",
-    mixinStandardHelpOptions = true,
     modelTransformer = ClusterMoveVerb.OptionalNode.class,
     description = {
       "Moves a node to another address while the cluster keeps running.",
@@ -30,7 +29,6 @@ import picocli.CommandLine.Option;
           + " n1 has the id n1.2, and the name n1 then refers to it.",
       NewcomerByHand.HOW
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterMoveVerb extends SuccessorVerb {
 

@@ -7,11 +7,9 @@ import picocli.CommandLine.Command;
 /** {@code cluster pause}. */
 @Command(
     name = "pause",
-    mixinStandardHelpOptions = true,
     description =
         "Pauses a process with SIGSTOP. It stays alive but does not respond until it is"
             + " resumed.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterPauseVerb extends MemberVerb {
 

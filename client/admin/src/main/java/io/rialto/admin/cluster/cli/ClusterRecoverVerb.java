@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Spec;
 /** {@code cluster recover}. */
 @Command(
     name = "recover",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
       "Creates a new cluster from the data directory of one stopped node. Use it after"
@@ -36,7 +34,6 @@ import picocli.CommandLine.Spec;
       "The new cluster has a different id: existing sessions end, and nodes of the old"
           + " cluster cannot join it."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the directories were created",
       "1:no data is left, a majority still has its data, a node is running, INDEX is"
@@ -44,7 +41,7 @@ import picocli.CommandLine.Spec;
           + " written",
       "2:invalid options"
     })
-final class ClusterRecoverVerb implements Callable<Integer> {
+final class ClusterRecoverVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 

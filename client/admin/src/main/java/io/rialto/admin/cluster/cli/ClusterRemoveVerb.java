@@ -10,7 +10,6 @@ import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,12 +20,10 @@ import picocli.CommandLine.Spec;
 /** {@code cluster remove}. */
 @Command(
     name = "remove",
-    mixinStandardHelpOptions = true,
     description =
         "Removes a node from the running cluster. Its process exits and its data is kept.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
-final class ClusterRemoveVerb implements Callable<Integer> {
+final class ClusterRemoveVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 

@@ -6,14 +6,12 @@ import picocli.CommandLine.Command;
 /** {@code cluster replace}. */
 @Command(
     name = "replace",
-    mixinStandardHelpOptions = true,
     description = {
       "Replaces a node, which may have failed, with a new node on an empty disk.",
       "The new node joins in the same role before the old one is removed. The"
           + " replacement of n1 has the id n1.2, and the name n1 then refers to it.",
       NewcomerByHand.HOW
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterReplaceVerb extends SuccessorVerb {
 

@@ -16,11 +16,9 @@ import picocli.CommandLine.Option;
 /** {@code cluster restart}. */
 @Command(
     name = "restart",
-    mixinStandardHelpOptions = true,
     description =
         "Restarts a process, killing it first if it is running. Returns when it is"
             + " serving again.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterRestartVerb extends MemberVerb {
   private static final String RISK_DATA_LOSS = "--risk-data-loss-without";

@@ -7,9 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code cluster resume}. */
 @Command(
     name = "resume",
-    mixinStandardHelpOptions = true,
     description = "Resumes a paused process with SIGCONT.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterResumeVerb extends MemberVerb {
 

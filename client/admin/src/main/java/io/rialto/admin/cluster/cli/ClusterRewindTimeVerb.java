@@ -7,7 +7,6 @@ import io.rialto.proto.cluster.RewindTimeReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,19 +16,17 @@ import picocli.CommandLine.Spec;
 /** {@code cluster rewind-time}. */
 @Command(
     name = "rewind-time",
-    mixinStandardHelpOptions = true,
     description = {
       "Sets log time back to the nodes' clocks, after wrong clocks have moved it ahead.",
       "Correct the clocks first. All acknowledged commands are kept. Needs storage format 7"
           + " or later."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:log time was rewound, or is at most 60 s ahead",
       "1:there is no cluster or no leader, or the rewind was refused or not confirmed",
       "2:invalid options"
     })
-final class ClusterRewindTimeVerb implements Callable<Integer> {
+final class ClusterRewindTimeVerb extends ClusterSubcommand {
   @Spec private CommandSpec spec;
 
   @Mixin private ClusterChoice choice;

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,18 +23,16 @@ import picocli.CommandLine.Spec;
 /** {@code cluster scrub}. */
 @Command(
     name = "scrub",
-    mixinStandardHelpOptions = true,
     description = {
       "Makes the nodes verify their files now, one after the other.",
       "A node repairs the damage that it finds as soon as that is safe."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:no damage was found",
       "1:damage was found, even if it is repaired; or a node could not be scrubbed",
       "2:invalid options"
     })
-final class ClusterScrubVerb implements Callable<Integer> {
+final class ClusterScrubVerb extends ClusterSubcommand {
   @Spec private CommandSpec spec;
 
   @Parameters(

@@ -7,9 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code cluster snapshot}. */
 @Command(
     name = "snapshot",
-    mixinStandardHelpOptions = true,
     description = "Makes a node take a snapshot now. Returns when the snapshot is on disk.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterSnapshotVerb extends NodeOrderVerb {
 

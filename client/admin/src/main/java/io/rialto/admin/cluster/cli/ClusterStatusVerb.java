@@ -5,7 +5,6 @@ import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,17 +15,15 @@ import picocli.CommandLine.Spec;
 /** {@code cluster status}. */
 @Command(
     name = "status",
-    mixinStandardHelpOptions = true,
     description =
         "Shows each node's role, term and log index, and compares their state at one log"
             + " index.",
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:there is a leader, all nodes participate without a problem, and the replicas are identical",
       "1:there is no cluster, or it is not healthy",
       "2:invalid options"
     })
-final class ClusterStatusVerb implements Callable<Integer> {
+final class ClusterStatusVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 

@@ -7,7 +7,6 @@ import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,19 +17,17 @@ import picocli.CommandLine.Spec;
 /** {@code cluster symbols}. */
 @Command(
     name = "symbols",
-    mixinStandardHelpOptions = true,
     description = {
       "Shows which stock symbols the cluster accepts, or switches it to exchange symbols.",
       "course: 1 to 3 letters. exchange: tickers of up to 20 characters, such as AAPL or BRK.B.",
       "The switch needs storage format 6 and cannot be undone. Upgrade the quote proxies first."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the setting is shown, and is the one that was asked for",
       "1:there is no cluster or no leader, or the switch was refused or not confirmed",
       "2:invalid options"
     })
-final class ClusterSymbolsVerb implements Callable<Integer> {
+final class ClusterSymbolsVerb extends ClusterSubcommand {
   @Spec private CommandSpec spec;
 
   @Parameters(

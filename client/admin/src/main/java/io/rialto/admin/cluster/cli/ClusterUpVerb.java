@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -51,7 +50,6 @@ import picocli.CommandLine.Spec;
 /** {@code cluster up}. */
 @Command(
     name = "up",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
       "Starts a local cluster in the background. Starts a quote simulator, a quote"
@@ -59,13 +57,12 @@ import picocli.CommandLine.Spec;
           + " responds.",
       "A stopped cluster is restarted with its data, even if its cluster.json is missing. A moved directory keeps its settings, and a copy becomes a separate cluster."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:a leader responds",
       "1:the cluster is already running, or it failed to start and its processes were" + " stopped",
       "2:invalid options"
     })
-final class ClusterUpVerb implements Callable<Integer> {
+final class ClusterUpVerb extends ClusterSubcommand {
 
   private static final int NODES = 3;
   private static final long SEED = 1;

@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Spec;
 /** {@code cluster upgrade}. */
 @Command(
     name = "upgrade",
-    mixinStandardHelpOptions = true,
     description = {
       "Upgrades all nodes to the newest storage format, online and at one log index.",
       "For a custom state machine, also activates the jar that all nodes were started with."
@@ -31,14 +29,13 @@ import picocli.CommandLine.Spec;
       "Run it as the last step of a rolling upgrade, when all nodes run the new"
           + " version. The nodes cannot be downgraded afterwards."
     },
-    exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all nodes use the newest storage format",
       "1:there is no cluster, a node is unreachable or runs an older version, or the new schema"
           + " was refused",
       "2:invalid options"
     })
-final class ClusterUpgradeVerb implements Callable<Integer> {
+final class ClusterUpgradeVerb extends ClusterSubcommand {
 
   /** This release's newest storage format. The running nodes may be of another release. */
   private static final int NEWEST_FORMAT = 10;

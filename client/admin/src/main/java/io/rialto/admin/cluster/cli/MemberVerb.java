@@ -12,7 +12,6 @@ import io.rialto.client.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** What the verbs that act on one member of a running cluster have in common. */
-abstract class MemberVerb implements Callable<Integer> {
+abstract class MemberVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;
 
