@@ -27,7 +27,15 @@ import java.util.concurrent.ThreadLocalRandom;
  * need. Under latest-price, the minute is divided in that way while a closing fetches.
  *
  * <p>Valuations own a sixteenth of the day, and a third of the commands' part of the minute, which
- * others borrow until a valuation is refused. Beyond that they stop earliest. Any thread.
+ * others borrow until a valuation is refused. Beyond that they stop earliest: at an eighth of the
+ * day, and when half of the unscheduled minute is used, or two thirds under next-price.
+ *
+ * <p>Under latest-price, a cluster with closings keeps another quarter of the day for them. The
+ * list of companies waits until unscheduled requests have used less than three sixteenths of the
+ * minute, or three quarters if there can be no schedule, and until those that are not background
+ * requests have used less than an eighth of the day.
+ *
+ * <p>docs/operating/price-budgets.md gives these shares in numbers. Any thread.
  */
 public final class RequestBudget {
   /** Its file in the proxy's data directory. */

@@ -24,6 +24,16 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * <p>A path that is taken for an id makes every later command a duplicate, so ids and symbols are
  * read from a file that exists. For a user name, a wrong guess in either direction picks another
  * account, so it is refused.
+ *
+ * <p>In the place of a positional argument, a file holds arguments and no text if:
+ *
+ * <ul>
+ *   <li>required arguments would be missing without it, as in {@code transfers deposit @x};
+ *   <li>it is the only argument, and has one positional argument and options, as in {@code users
+ *       add @x};
+ *   <li>the required arguments are there without it, as in {@code events @x}, and it is empty or a
+ *       pipe, or its first 64 KB have an option of the subcommand or another {@code @FILE}.
+ * </ul>
  */
 public final class OptionFiles {
 
