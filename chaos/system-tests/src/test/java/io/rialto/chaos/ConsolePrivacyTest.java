@@ -9,7 +9,6 @@ import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.NodeCluster;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
 import io.rialto.proto.access.AccessGrpc;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A trader and a viewer ask a console for a student, on every route that it serves, over a real
@@ -54,7 +52,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("full")
 @Tag("suite-console")
-@Isolated("sets a system property")
 class ConsolePrivacyTest {
   private static final String LOGIN = "student7";
   private static final String SURNAME = "Quorbington";
@@ -71,7 +68,6 @@ class ConsolePrivacyTest {
 
   @BeforeEach
   void start(@TempDir Path work) throws IOException {
-    System.setProperty(TargetFormat.PROPERTY, "10");
     proxy.writeKeys(work.resolve("keys"));
     cluster = new NodeCluster(work, "n1");
     cluster.addOptions("--quote-proxy=" + proxy.endpoint(), "--quote-keys=" + work.resolve("keys"));
@@ -131,7 +127,6 @@ class ConsolePrivacyTest {
 
   @AfterEach
   void stop() {
-    System.clearProperty(TargetFormat.PROPERTY);
     console.close();
     cluster.close();
     proxy.close();

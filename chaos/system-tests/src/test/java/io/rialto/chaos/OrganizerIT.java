@@ -70,7 +70,6 @@ class OrganizerIT {
 
   @Test
   void aLinkLeadsThroughTheSetupAndTheAddressOutlastsARestart() throws Exception {
-    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "10");
     String said = up("--contest --nodes=1 --listen=127.0.0.1");
     String link = link(said, "login");
     assertThat(said.strip()).endsWith(link);
@@ -156,11 +155,10 @@ class OrganizerIT {
 
   @Test
   void withoutALinkTheOutputSaysHowToLogIn() throws Exception {
-    assertThat(up("--contest --nodes=1"))
-        .contains("as root, with the password in", "needs storage format 10")
+    assertThat(up("--contest --nodes=1 --no-console"))
+        .contains("root-password")
         .doesNotContain("#login=");
     cli.ok("login", "root", "--password-file=" + checkout.path("cluster/root-password"));
-    assertThat(cli.run("users", "link").words()).contains("format 10");
 
     String code = cli.ok("users", "password", "root").replaceFirst(".*--code ", "").strip();
     Path changed = Files.writeString(checkout.path("changed"), PASSWORD);

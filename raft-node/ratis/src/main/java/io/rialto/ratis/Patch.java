@@ -14,6 +14,7 @@ public record Patch(String className, String methodName, String call, Method rep
           "org.apache.ratis.server.impl.AppendPatches",
           "org.apache.ratis.server.impl.ElectionPatches",
           "org.apache.ratis.server.impl.JointPatches",
+          "org.apache.ratis.server.impl.MembershipPatches",
           "org.apache.ratis.server.impl.MetadataPatches",
           "org.apache.ratis.server.impl.SnapshotPatches",
           "org.apache.ratis.server.leader.SnapshotSenderPatches",

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.ratis.floor.FloorMark;
@@ -24,14 +23,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Members that get new addresses and keep their data. */
-@Isolated("sets a system property")
 @Tag("extended")
 class MemberMovesTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -39,15 +35,9 @@ class MemberMovesTest {
   @TempDir private Path work;
   private NodeCluster cluster;
 
-  @BeforeEach
-  void selectFormat() {
-    System.setProperty(TargetFormat.PROPERTY, "10");
-  }
-
   @AfterEach
   void stop() {
     cluster.close();
-    System.clearProperty(TargetFormat.PROPERTY);
   }
 
   private void found(String... ids) {
@@ -334,9 +324,8 @@ class MemberMovesTest {
   }
 
   @Test
-  void noNodeMovesBeforeTheUpgrade() {
-    System.clearProperty(TargetFormat.PROPERTY);
-    cluster = new NodeCluster(work, "n1");
+  void noNodeMovesBeforeTheUpgrade() throws Exception {
+    cluster = NodeCluster.of(ReleasedData.unpack("../0.4.0/voter.zip", work.resolve("n1")));
     cluster.startAll();
     deposit();
 

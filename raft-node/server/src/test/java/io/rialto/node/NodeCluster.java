@@ -297,7 +297,8 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   public CompletableFuture<Long> upgrade() {
-    return ingress(leader()).upgradeRows();
+    String leader = leader();
+    return ingress(leader).upgradeRows(node(leader).machine().leadership().term());
   }
 
   public TradingGrpc.TradingFutureStub futures(String id) {

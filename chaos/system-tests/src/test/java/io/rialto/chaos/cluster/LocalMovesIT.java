@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -36,9 +35,6 @@ class LocalMovesIT {
     cluster =
         ProcessCluster.create(
             new ClusterPlan(folder, folder, voters, 0, 1, true), BuiltPrograms.find(), line -> {});
-    for (String node : cluster.nodes()) {
-      cluster.setEnvironment(node, Map.of("RIALTO_DEVELOPMENT_FORMAT", "10"));
-    }
     cluster.startNodes();
   }
 

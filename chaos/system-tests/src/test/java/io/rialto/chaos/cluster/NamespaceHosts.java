@@ -112,8 +112,7 @@ final class NamespaceHosts implements AutoCloseable {
   }
 
   private Process launch(List<String> command, Path log) throws IOException {
-    Map<String, String> variables =
-        Map.of("RIALTO_DEVELOPMENT_FORMAT", "10", "HOME", folder.toString());
+    Map<String, String> variables = Map.of("HOME", folder.toString());
     Process process = Launch.start(command, variables, folder, log);
     guardian.watch(ProcessMark.of(process.toHandle()));
     return process;

@@ -93,7 +93,7 @@ class RollingUpgradeIT {
     cluster.awaitSameHash();
     for (String node : cluster.nodes()) {
       NodeStatus status = cluster.status(node);
-      assertThat(status.getRowForm()).isEqualTo(9);
+      assertThat(status.getRowForm()).isEqualTo(10);
       assertThat(status.getClusterLife()).isPositive();
     }
     assertThat(cluster.depositedCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);

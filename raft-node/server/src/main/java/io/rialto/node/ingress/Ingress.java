@@ -153,11 +153,12 @@ public final class Ingress implements AutoCloseable {
   /**
    * Brings the rows of all nodes into the newest form, at one log index. Any thread.
    *
+   * @param term in which this node found that nobody is joining
    * @return completes with that index, or with 0 if they have that form; fails with {@link
-   *     RefusedException} if this node does not lead, or if another one could not follow
+   *     RefusedException} if this node does not lead in that term, or if another one could not
+   *     follow
    */
-  public CompletableFuture<Long> upgradeRows() {
-    long term = peers.machine().leadership().term();
+  public CompletableFuture<Long> upgradeRows(long term) {
     // A candidate may not have applied the latest members, and could win before its check ends.
     Optional<Refusal> refusal = peers.leaders().unlessLeading();
     if (refusal.isPresent()) {

@@ -2,6 +2,7 @@ package io.rialto.node.raft;
 
 import com.google.common.base.Throwables;
 import io.rialto.node.ops.Schedulers;
+import io.rialto.ratis.TermBoundChange;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -111,19 +112,32 @@ public final class EngineOrders {
    */
   public CompletableFuture<Void> change(
       RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> listeners) {
-    SetConfigurationRequest request =
-        new SetConfigurationRequest(
-            clientId,
-            self,
-            group,
-            callIds.incrementAndGet(),
-            SetConfigurationRequest.Arguments.newBuilder()
-                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                .setServersInCurrentConf(List.copyOf(now.getCurrentPeers()))
-                .setListenersInCurrentConf(List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER)))
-                .setServersInNewConf(List.copyOf(voters))
-                .setListenersInNewConf(listeners)
-                .build());
+    return send(request(now, voters, listeners));
+  }
+
+  /** The same, but it also fails once the term has ended. */
+  public CompletableFuture<Void> changeInTerm(
+      long term, RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> listeners) {
+    return send(new TermBoundChange(request(now, voters, listeners), term));
+  }
+
+  private SetConfigurationRequest request(
+      RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> listeners) {
+    return new SetConfigurationRequest(
+        clientId,
+        self,
+        group,
+        callIds.incrementAndGet(),
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .setServersInCurrentConf(List.copyOf(now.getCurrentPeers()))
+            .setListenersInCurrentConf(List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER)))
+            .setServersInNewConf(List.copyOf(voters))
+            .setListenersInNewConf(listeners)
+            .build());
+  }
+
+  private CompletableFuture<Void> send(SetConfigurationRequest request) {
     try {
       // The engine answers on the leader's own thread: who gave the next order there would wait for
       // itself, and the cluster with it.

@@ -64,13 +64,13 @@ final class RatisMachine implements ReplicatedMachine {
   }
 
   @Override
-  public CompletableFuture<EntryResult> submit(LogEntry entry) {
+  public CompletableFuture<EntryResult> submit(LogEntry entry, long term) {
     if (entry.getSerializedSize() > RATIS_ENTRY_BYTES_MAX) {
       // Ratis would answer by making the leader step down.
       String reason = "an entry of " + entry.getSerializedSize() + " bytes is too large";
       return CompletableFuture.failedFuture(new NotReplicatedException(reason, false, null));
     }
-    EntryMessage message = new EntryMessage(entry);
+    EntryMessage message = new EntryMessage(entry, term);
     if (!host.leaderReady()) {
       message
           .result()

@@ -26,8 +26,16 @@ public interface ReplicatedMachine {
    * <p>The future completes with the entry's result once a majority has synced it and this node has
    * applied it. It fails with {@link NotReplicatedException}, which says whether the entry may
    * still be applied. It completes on the apply thread: dependents do nothing there but hand over.
+   *
+   * @param term the only one in which the entry may be appended. In any later term, other leaders
+   *     may have changed what it was built on, such as the members that an upgrade has checked.
    */
-  CompletableFuture<EntryResult> submit(LogEntry entry);
+  CompletableFuture<EntryResult> submit(LogEntry entry, long term);
+
+  /** The same in the present term. */
+  default CompletableFuture<EntryResult> submit(LogEntry entry) {
+    return submit(entry, leadership().term());
+  }
 
   /** Which machine it is. */
   HostedMachine blueprint();

@@ -555,7 +555,7 @@ public final class Sequencer implements AutoCloseable {
     inFlight.put(entry.number(), entry);
     lastSubmitNanos = clock.nanos();
     machine
-        .submit(built.build())
+        .submit(built.build(), term)
         .whenComplete((result, failure) -> loop.execute(() -> settled(entry, result, failure)));
   }
 

@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.sequencer.RefusedException;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -50,8 +51,8 @@ class ClusterLifeTest {
     assertThat(opened.getSession())
         .isBetween(ClusterLife.FIRST_SESSION_MIN, ClusterLife.FIRST_SESSION_MAX);
     assertThat(read(0).getClusterLife()).isEqualTo(opened.getClusterLife());
-    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 6);
-    assertThat(rowForm()).isEqualTo(9);
+    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 7);
+    assertThat(rowForm()).isEqualTo(10);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(1);
   }
 
@@ -97,7 +98,7 @@ class ClusterLifeTest {
     node.machine.elect("n1", true);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(2);
-    assertThat(rowForm()).isEqualTo(9);
+    assertThat(rowForm()).isEqualTo(10);
   }
 
   @Test
@@ -111,12 +112,12 @@ class ClusterLifeTest {
         .allMatch(entry -> entry.getFormatVersion() == 1 && !entry.hasLife())
         .noneMatch(entry -> entry.getOperationsList().stream().anyMatch(o -> o.hasEndSession()));
 
-    long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    long index = node.upgrade().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(9);
+    assertThat(rowForm()).isEqualTo(10);
     assertThat(open().getSession()).isGreaterThanOrEqualTo(ClusterLife.FIRST_SESSION_MIN);
-    assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
+    assertThat(node.upgrade().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
 
   @Test
@@ -131,18 +132,18 @@ class ClusterLifeTest {
     assertThat(node.machine.log())
         .allMatch(entry -> entry.getFormatVersion() == 2 && entry.getRowForm() == 0);
 
-    long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    long index = node.upgrade().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(9);
+    assertThat(rowForm()).isEqualTo(10);
     stream.send(2, 0, add("alice", 5));
     assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.OK);
     assertThat(read(0).getClusterLife()).isEqualTo(life);
     assertThat(node.machine.log())
         .filteredOn(entry -> entry.getRowForm() > 0)
         .singleElement()
-        .matches(entry -> entry.getFormatVersion() == 6 && !entry.hasLife());
-    assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
+        .matches(entry -> entry.getFormatVersion() == 7 && !entry.hasLife());
+    assertThat(node.upgrade().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
 
   @Test
@@ -161,7 +162,7 @@ class ClusterLifeTest {
   void rowsAreNotUpgradedWhileAnotherNodeCannotBeAsked() {
     node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", "127.0.0.1:1")));
 
-    assertThatThrownBy(() -> node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> node.upgrade().get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
         .hasMessageContaining("n2 does not answer");
   }
 
@@ -175,16 +176,16 @@ class ClusterLifeTest {
     assertThat(node.machine.log())
         .allMatch(entry -> entry.getFormatVersion() == 3 && entry.getFormatRevision() == 0);
 
-    assertThat(node.ingress.upgradeRows().join()).isPositive();
+    assertThat(node.upgrade().join()).isPositive();
 
-    assertThat(rowForm()).isEqualTo(9);
+    assertThat(rowForm()).isEqualTo(10);
     stream.send(1, 0, add("alice", 5));
     assertThat(stream.reply(1).getCode()).isEqualTo(ResultCode.OK);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
   }
 
   @ParameterizedTest
-  @CsvSource({"8, 3, does not support storage format 9", "9, 9999, n2 has revision 9999"})
+  @CsvSource({"9, 3, does not support storage format 10", "10, 9999, n2 has revision 9999"})
   void anUpgradeIsRefusedBesideAnotherFormatOrRevision(int format, int revision, String reason) {
     try (PeerClock peer = new PeerClock()) {
       peer.supports(format, revision);
@@ -193,9 +194,7 @@ class ClusterLifeTest {
       await()
           .atMost(PATIENCE)
           .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> node.ingress.upgradeRows().join())
-                      .hasMessageContaining(reason));
+              () -> assertThatThrownBy(() -> node.upgrade().join()).hasMessageContaining(reason));
       assertThat(rowForm()).isEqualTo(4);
     }
   }
@@ -203,42 +202,62 @@ class ClusterLifeTest {
   @Test
   void anUpgradeIsRefusedBesideAVoterThatHasJustBeenRolledBack() {
     try (PeerClock peer = new PeerClock()) {
-      peer.supports(9, Rows.REVISION);
+      peer.supports(10, Rows.REVISION);
       node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
       await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
 
-      peer.supports(8, Rows.REVISION);
+      peer.supports(9, Rows.REVISION);
 
-      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
-          .hasMessageContaining("n2 has a version that does not support storage format 9");
+      assertThatThrownBy(() -> node.upgrade().join())
+          .hasMessageContaining("n2 has a version that does not support storage format 10");
     }
   }
 
   @Test
   void anUpgradeIsRefusedBesideAVoterThatHasJustBeenStopped() {
     try (PeerClock peer = new PeerClock()) {
-      peer.supports(9, Rows.REVISION);
+      peer.supports(10, Rows.REVISION);
       node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
       await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
     }
 
-    assertThatThrownBy(() -> node.ingress.upgradeRows().join())
-        .hasMessageContaining("n2 does not answer");
+    assertThatThrownBy(() -> node.upgrade().join()).hasMessageContaining("n2 does not answer");
     assertThat(rowForm()).isEqualTo(4);
   }
 
   @Test
   void anUpgradeIsRefusedIfTheLeaderWasElectedAgainDuringItsCheck() {
     try (PeerClock peer = new PeerClock()) {
-      peer.supports(9, Rows.REVISION);
+      peer.supports(10, Rows.REVISION);
       node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
       await().atMost(PATIENCE).until(() -> peer.readings() >= 2);
 
       peer.beforeEachAnswer(() -> node.machine.elect("n1", true));
 
-      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+      assertThatThrownBy(() -> node.upgrade().join())
           .hasMessageContaining("there has been an election meanwhile");
     }
+  }
+
+  @Test
+  void anUpgradeIsNotAppendedIfTheLeaderWasElectedAgainAfterBuildingItsEntry() {
+    node = withEarlierLog(new ConcurrentHashMap<>());
+    node.openStream();
+    int before = rowForm();
+    node.machine.beforeEachAppend(
+        entry -> {
+          if (entry.getRowForm() == Chassis.NEWEST_FORM) {
+            node.machine.elect("n1", true);
+          }
+        });
+
+    assertThatThrownBy(() -> node.upgrade().join()).hasCauseInstanceOf(RefusedException.class);
+
+    node.machine.beforeEachAppend(entry -> {});
+    node.openStream();
+    assertThat(rowForm()).isEqualTo(before);
+    assertThat(node.upgrade().join()).isPositive();
+    assertThat(rowForm()).isEqualTo(Chassis.NEWEST_FORM);
   }
 
   @Test
@@ -246,7 +265,7 @@ class ClusterLifeTest {
     node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", "127.0.0.1:1")));
     node.machine.elect("n2", false);
 
-    assertThatThrownBy(() -> node.ingress.upgradeRows().join()).hasMessageContaining("NOT_LEADER");
+    assertThatThrownBy(() -> node.upgrade().join()).hasMessageContaining("NOT_LEADER");
   }
 
   /** With one entry, as a leader of an earlier version wrote it. */

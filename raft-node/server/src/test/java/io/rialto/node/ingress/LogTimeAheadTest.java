@@ -118,7 +118,7 @@ class LogTimeAheadTest {
 
     assertThatThrownBy(() -> node.ingress.sequencer().rewindTime().join())
         .hasMessageContaining("upgrade");
-    node.ingress.upgradeRows().join();
+    node.upgrade().join();
 
     assertTradesAfterRewind();
   }

@@ -28,7 +28,7 @@ class OrderTermsGateTest {
       node.execute(add("alice", 100_000_00));
 
       assertRefused(node.execute(IN_SHARES));
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
 
       Reply held = node.execute(IN_SHARES);
       assertThat(held.getShares()).isEqualTo(2);

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -161,6 +162,10 @@ public final class TestNode implements AutoCloseable {
     channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
   }
 
+  public CompletableFuture<Long> upgrade() {
+    return ingress.upgradeRows(machine.leadership().term());
+  }
+
   public TradingGrpc.TradingBlockingStub calls() {
     return TradingGrpc.newBlockingStub(channel)
         .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -238,6 +243,13 @@ public final class TestNode implements AutoCloseable {
 
   public static List<LogEntry> formatTenLog() {
     return List.of(formatFiveLog().get(0).toBuilder().setFormatVersion(7).setRowForm(10).build());
+  }
+
+  /** As 0.4.0 would have written it. */
+  public static List<LogEntry> inFormatNine(List<LogEntry> log) {
+    return log.stream()
+        .map(e -> e.toBuilder().setFormatVersion(6).setRowForm(Math.min(e.getRowForm(), 9)).build())
+        .toList();
   }
 
   /** As 0.2.0 would have written it. */

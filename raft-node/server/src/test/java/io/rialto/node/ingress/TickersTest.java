@@ -74,7 +74,7 @@ class TickersTest {
         .withThrowableThat()
         .withMessageContaining("storage format 6");
 
-    node.ingress.upgradeRows().join();
+    node.upgrade().join();
     assertThat(node.execute(buy("alice", "AAPL", 100_00))).isEqualTo(refused);
     assertThat(node.proxy.requests()).isEmpty();
 

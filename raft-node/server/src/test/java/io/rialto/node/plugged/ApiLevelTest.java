@@ -75,11 +75,11 @@ class ApiLevelTest {
       node.execute(pin("b"));
       assertThat(node.machine.log()).extracting(LogEntry::getFormatVersion).containsOnly(4);
 
-      assertThat(node.ingress.upgradeRows().join()).isPositive();
+      assertThat(node.upgrade().join()).isPositive();
 
       assertThat(node.execute(parcel(3_000)).getCode()).isEqualTo(ResultCode.OK);
-      assertThat(node.ingress.upgradeRows().join()).isZero();
-      assertThat(node.machine.standing().rowForm()).isEqualTo(9);
+      assertThat(node.upgrade().join()).isZero();
+      assertThat(node.machine.standing().rowForm()).isEqualTo(10);
     }
   }
 
@@ -103,7 +103,7 @@ class ApiLevelTest {
                           .setClusterId(cluster.clusterId())
                           .setNewcomer(old)
                           .build()))
-          .hasMessageContaining("n2 cannot run storage format 9");
+          .hasMessageContaining("n2 cannot run storage format 10");
       assertThatThrownBy(
               () ->
                   members.joinAsReadReplica(
@@ -111,7 +111,7 @@ class ApiLevelTest {
                           .setClusterId(cluster.clusterId())
                           .setReplica(old)
                           .build()))
-          .hasMessageContaining("n2 cannot run storage format 9");
+          .hasMessageContaining("n2 cannot run storage format 10");
     }
   }
 
@@ -135,7 +135,7 @@ class ApiLevelTest {
         assertThatThrownBy(
                 () ->
                     members
-                        .withoutNewcomers(() -> CompletableFuture.allOf(admission.get()))
+                        .withoutNewcomers(term -> CompletableFuture.allOf(admission.get()))
                         .getNow(null))
             .hasMessageContaining("is being upgraded");
         assertThat(admission.get()).isNotDone();
@@ -145,7 +145,7 @@ class ApiLevelTest {
       }
 
       assertThat(calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()).getRowForm())
-          .isEqualTo(9);
+          .isEqualTo(10);
     }
   }
 
@@ -174,14 +174,14 @@ class ApiLevelTest {
         assertThat(node.replicas().add(InProcessCluster.member("r1"), () -> completedFuture(null)))
             .succeedsWithin(TestNode.PATIENCE);
 
-        assertThatThrownBy(() -> node.members().withoutNewcomers(() -> completedFuture(0)).join())
+        assertThatThrownBy(() -> node.members().withoutNewcomers(term -> completedFuture(0)).join())
             .hasMessageContaining("r1 is being taken in");
       } finally {
         resume.complete(null);
       }
       stalled.join();
       cluster.execute(pin("b"));
-      assertThat(node.members().withoutNewcomers(() -> completedFuture(0))).isCompleted();
+      assertThat(node.members().withoutNewcomers(term -> completedFuture(0))).isCompleted();
     }
   }
 

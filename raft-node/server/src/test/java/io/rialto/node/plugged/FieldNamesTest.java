@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.rialto.node.NodeCluster;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.StoredCode;
@@ -23,22 +22,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node makes of its jar's schema: dumps by field name, and the comparison. */
 class FieldNamesTest {
   private static final Code FIRST = Edition.jar(Edition.First.class, 600_000);
   private static final Code FIXED = Edition.jar(Edition.Fixed.class, 600_000);
   private static final MessageText TEXT = new MessageText(StandardCharsets.UTF_8);
-
-  @AfterEach
-  void forgetTheFormat() {
-    System.clearProperty(TargetFormat.PROPERTY);
-  }
 
   @Test
   void aDumpGainsNamesOnlyOnRequestAndTextStaysText() {
@@ -60,12 +51,8 @@ class FieldNamesTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"9", "10"})
-  void callsOfAnEarlierJarGetNamesOnlyIfTheReaderVouchesForThem(String format) {
-    if (format.equals("10")) {
-      System.setProperty(TargetFormat.PROPERTY, format);
-    }
+  @Test
+  void callsOfAnEarlierJarGetNamesOnlyIfTheReaderVouchesForThem() {
     List<LogEntry> log;
     try (TestNode node = new TestNode(Plugged.of(FIRST), List.of())) {
       node.execute(pin("early"));
@@ -73,7 +60,7 @@ class FieldNamesTest {
     }
     try (TestNode node = new TestNode(Plugged.of(FIXED), log)) {
       long second = node.execute(pin("second")).getLogIndex();
-      long upgrade = node.ingress.upgradeRows().join();
+      long upgrade = node.upgrade().join();
       node.execute(pin("late"));
 
       assertThat(dump(node, names()))
@@ -85,11 +72,19 @@ class FieldNamesTest {
           .contains("{text: \"second\"")
           .doesNotContain("{text: \"early\"");
       try (StateView view = node.machine.view()) {
-        assertThat(StoredCode.firstIndexIn(view).isPresent()).isEqualTo(format.equals("10"));
+        assertThat(StoredCode.firstIndexIn(view).isPresent()).isTrue();
         assertThat(Plugged.of(FIXED).callText(view).knownFromIndex())
             .as("to a process that has not seen the upgrade")
-            .isEqualTo(format.equals("10") ? upgrade : view.applied().index() + 1);
+            .isEqualTo(upgrade);
       }
+      log = TestNode.inFormatNine(node.machine.log());
+    }
+    try (TestNode node = new TestNode(Plugged.of(FIXED), log);
+        StateView view = node.machine.view()) {
+      assertThat(StoredCode.firstIndexIn(view).isPresent()).isFalse();
+      assertThat(Plugged.of(FIXED).callText(view).knownFromIndex())
+          .as("where format 9 has not recorded the upgrade")
+          .isEqualTo(view.applied().index() + 1);
     }
   }
 

@@ -48,7 +48,7 @@ class RetryAfterJarChangeTest {
       log = node.machine.log();
     }
     try (TestNode node = new TestNode(Plugged.of(Edition.jar(Edition.Fixed.class, 0)), log)) {
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
 
       assertRepeats(first, node.calls().execute(parcel));
       assertThat(node.execute(parcel.getCommand()).getCode()).isEqualTo(INVALID_ARGUMENT);

@@ -42,10 +42,10 @@ class StoredJarTest {
       assertThat(node.execute(pin("old sale")).getMessage()).endsWith("not here");
       assertThat(node.execute(pin("older")).getCode()).isEqualTo(ResultCode.OK);
 
-      assertThat(node.ingress.upgradeRows().join()).isPositive();
+      assertThat(node.upgrade().join()).isPositive();
 
       assertThat(node.execute(pin("oldest")).getMessage()).endsWith("too old");
-      assertThat(node.ingress.upgradeRows().join()).isZero();
+      assertThat(node.upgrade().join()).isZero();
       try (StateView view = node.machine.view()) {
         AtomicInteger bytes = new AtomicInteger();
         view.scan(Table.CODE, new byte[0], null, (key, row) -> bytes.addAndGet(row.length) > 0);
@@ -82,7 +82,7 @@ class StoredJarTest {
       node.execute(pin("a"));
       assertThat(node.machine.log()).noneMatch(LogEntry::hasJarPart);
 
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
 
       assertThat(node.machine.standing().codeDigest()).isEqualTo(second.digest());
       assertThat(node.machine.standing().machine().version()).isEqualTo(2);
@@ -94,7 +94,7 @@ class StoredJarTest {
     try (TestNode node =
         new TestNode(Plugged.of(FIRST), logOf(jar(Edition.Second.class, 0), "a"))) {
       assertThat(node.execute(pin("poison")).getCode()).isEqualTo(ResultCode.OK);
-      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+      assertThatThrownBy(() -> node.upgrade().join())
           .hasMessageContaining("the rows have version 2");
     }
   }
@@ -118,7 +118,7 @@ class StoredJarTest {
   void theReleasedBookstoreRunsFromMemoryWithItsResources() throws IOException {
     Code bookstore = new Code(Files.readAllBytes(ReleasedData.file("bookstore.jar")));
     try (TestNode node = new TestNode(Plugged.of(bookstore), List.of())) {
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
       try (StateView view = node.machine.view()) {
         AtomicInteger books = new AtomicInteger();
         new PluggedRows(view).scanBytes("", (key, row) -> books.incrementAndGet() > 0);

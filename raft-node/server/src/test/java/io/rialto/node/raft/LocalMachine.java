@@ -47,6 +47,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private final List<LogEntry> log = new ArrayList<>();
   private Leadership leadership;
   private boolean holding;
+  private Consumer<LogEntry> beforeAppend = entry -> {};
   private volatile boolean away;
   private volatile boolean replaying;
   private volatile boolean logShowsOpen;
@@ -80,9 +81,10 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public synchronized CompletableFuture<EntryResult> submit(LogEntry entry) {
+  public synchronized CompletableFuture<EntryResult> submit(LogEntry entry, long term) {
+    beforeAppend.accept(entry);
     CompletableFuture<EntryResult> result = new CompletableFuture<>();
-    if (!leadership.leading()) {
+    if (!leadership.leading() || leadership.term() != term) {
       result.completeExceptionally(new NotReplicatedException("not the leader", false, null));
       return result;
     }
@@ -93,6 +95,11 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
       apply(submitted);
     }
     return result;
+  }
+
+  /** The step runs on the submitting thread, after the entry is built. */
+  public synchronized void beforeEachAppend(Consumer<LogEntry> step) {
+    beforeAppend = step;
   }
 
   /** Applies an entry whoever leads, as a follower does. */

@@ -388,10 +388,10 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   // What the sequencer sees of the machine.
 
   @Override
-  public CompletableFuture<EntryResult> submit(LogEntry entry) {
+  public CompletableFuture<EntryResult> submit(LogEntry entry, long term) {
     CompletableFuture<EntryResult> result = new CompletableFuture<>();
     boolean refused = !world.weather().faultsOver() && world.chance().percent(1);
-    if (!member.leading || refused) {
+    if (!member.leading || leadership().term() != term || refused) {
       result.completeExceptionally(new NotReplicatedException("not taken", false, null));
       return result;
     }

@@ -255,7 +255,7 @@ class QuoteInputTest {
     spellings.forEach(spelling -> done(buy(spelling, 1_00)));
     passUntil(() -> scheduledFor("alice").containsAll(spellings));
 
-    node.ingress.upgradeRows().join();
+    node.upgrade().join();
 
     passUntil(() -> scheduledFor(ClusterNames.SCHEDULE).size() >= 5);
     // Fetches that were in flight at the upgrade can still change the spelling.

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.safety;
 
-import io.rialto.node.hosting.TargetFormat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Runs the seeded searches on fixed seeds, or with {@code -Drialto.raft.seconds=N} on new ones for
  * that long each. chaos/raft-search/README.md has the other properties.
  */
-@Isolated("sets a system property")
+@Isolated
 @Tag("P1")
 @Timeout(value = 7, unit = TimeUnit.DAYS)
 @Tag("full")
@@ -62,22 +61,17 @@ class RaftSearchTest {
 
   @Test
   void moves() throws IOException {
-    System.setProperty(TargetFormat.PROPERTY, "10");
-    try {
-      new SeedRunner("moves", true, ClusterSearch::runWithMoves)
-          .run(
-              Map.of(
-                  1799104329379L,
-                  RareState.READ_REPLICA_MOVED,
-                  1799104329381L,
-                  RareState.LEADER_LOST_DURING_MOVE,
-                  1799117275507L,
-                  RareState.SOLE_VOTER_MOVED,
-                  1799104674240L,
-                  RareState.RENUMBERING),
-              RareState.ofMoves());
-    } finally {
-      System.clearProperty(TargetFormat.PROPERTY);
-    }
+    new SeedRunner("moves", true, ClusterSearch::runWithMoves)
+        .run(
+            Map.of(
+                1799104329379L,
+                RareState.READ_REPLICA_MOVED,
+                1799104329381L,
+                RareState.LEADER_LOST_DURING_MOVE,
+                1799117275507L,
+                RareState.SOLE_VOTER_MOVED,
+                1799104674240L,
+                RareState.RENUMBERING),
+            RareState.ofMoves());
   }
 }

@@ -68,10 +68,7 @@ record OrganizerLogin(Optional<String> link, String text, boolean isPasswordChan
       return advice(byPassword);
     }
     if (KeptOutput.isJournal() || KeptOutput.isFile()) {
-      return advice(
-          byPassword
-              + "\nA login link is not written to a file or a journal. To get one in storage format 10,"
-              + " run the login above, then: ./rialto users link");
+      return advice(byPassword + "\nA login link is not written to a file or a journal." + OR_LINK);
     }
     LoginLinkReply reply =
         root.call(

@@ -19,10 +19,10 @@ class ClusterUpgradeVerbTest {
 
   @Test
   void onlyNodesOfAnEarlierReleaseCauseAWarning() {
-    assertThat(ClusterUpgradeVerb.warning(reply(8)).orElseThrow())
-        .contains("earlier release", "storage format 9");
-    assertThat(ClusterUpgradeVerb.warning(reply(9))).isEmpty();
+    assertThat(ClusterUpgradeVerb.warning(reply(9)).orElseThrow())
+        .contains("earlier release", "storage format 10");
     assertThat(ClusterUpgradeVerb.warning(reply(10))).isEmpty();
+    assertThat(ClusterUpgradeVerb.warning(reply(11))).isEmpty();
   }
 
   @ParameterizedTest

@@ -267,6 +267,16 @@ public final class MachineHost extends BaseStateMachine
         .build();
   }
 
+  /** Ratis calls this under the lock that guards its term, just before it appends the entry. */
+  @Override
+  public TransactionContext preAppendTransaction(TransactionContext transaction)
+      throws IOException {
+    if (transaction.getStateMachineContext() instanceof EntryMessage own) {
+      own.requireTerm(division().getInfo().getCurrentTerm());
+    }
+    return transaction;
+  }
+
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto logged = transaction.getLogEntry();

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -26,6 +28,10 @@ import org.slf4j.LoggerFactory;
  * gets a vote when it has applied the log, not when it has merely stored it: one that cannot, never
  * counts. Both steps are in the log, and the newcomer asks for each, so any leader goes on where
  * another has left off.
+ *
+ * <p>Admissions and upgrades exclude each other only on one leader. So each is bound to the term in
+ * which it was checked: in between, another leader could have let an old release join, or raised
+ * the storage format beyond the newcomer's.
  */
 public final class MemberChanges {
   /** Committed entries that a listener may not have applied yet when it gets a vote. */
@@ -65,29 +71,47 @@ public final class MemberChanges {
    */
   public CompletableFuture<Boolean> admit(
       Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
-    return withoutUpgrades(() -> step(newcomer, appliedIndex, trial));
+    return withoutUpgrades(term -> step(term, newcomer, appliedIndex, trial));
   }
 
   /** Runs the admission of a voter or a read replica, unless an upgrade is in flight. */
-  <T> CompletableFuture<T> withoutUpgrades(Supplier<CompletableFuture<T>> admission) {
-    return excluding(admissions, upgrades, "the cluster is being upgraded", admission);
+  <T> CompletableFuture<T> withoutUpgrades(LongFunction<CompletableFuture<T>> admission) {
+    return excluding(
+        admissions,
+        upgrades,
+        "the cluster is being upgraded",
+        () -> {
+          try {
+            DivisionInfo info = server.getDivision(group).getInfo();
+            long term = info.getCurrentTerm();
+            // Only then has it applied the upgrades of earlier terms.
+            if (!info.isLeaderReady()) {
+              throw new IOException("node " + membership.nodeId() + " does not lead");
+            }
+            return admission.apply(term);
+          } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+          }
+        });
   }
 
   /**
    * Runs an upgrade, unless a newcomer is being taken in: nobody has checked that one, and it could
    * get a vote as it halts.
    */
-  public <T> CompletableFuture<T> withoutNewcomers(Supplier<CompletableFuture<T>> upgrade) {
+  public <T> CompletableFuture<T> withoutNewcomers(LongFunction<CompletableFuture<T>> upgrade) {
     return excluding(
         upgrades,
         admissions,
         "a node is being taken in",
         () -> {
           try {
-            RaftConfiguration now = server.getDivision(group).getRaftConf();
+            RaftServer.Division engine = server.getDivision(group);
+            long term = engine.getInfo().getCurrentTerm();
+            RaftConfiguration now = engine.getRaftConf();
             requireNoListener(now);
             requireMembersApplied(now);
-            return upgrade.get();
+            return upgrade.apply(term);
           } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
           }
@@ -122,7 +146,7 @@ public final class MemberChanges {
   }
 
   private CompletableFuture<Boolean> step(
-      Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
+      long term, Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
     try {
       RaftServer.Division engine = server.getDivision(group);
       RaftConfiguration now = engine.getRaftConf();
@@ -136,11 +160,14 @@ public final class MemberChanges {
       }
       if (!listeners(now).contains(peer)) {
         requireNoListener(now);
-        return trial.get().thenCompose(passed -> letListen(newcomer, now)).thenApply(done -> false);
+        return trial
+            .get()
+            .thenCompose(passed -> letListen(term, newcomer, now))
+            .thenApply(done -> false);
       }
       askedNanos = System.nanoTime();
       return hasCaughtUp(appliedIndex, engine)
-          ? trial.get().thenCompose(passed -> promote(newcomer, now)).thenApply(done -> true)
+          ? trial.get().thenCompose(passed -> promote(term, newcomer, now)).thenApply(done -> true)
           : CompletableFuture.completedFuture(false);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -181,10 +208,11 @@ public final class MemberChanges {
         && appliedIndex >= engine.getRaftLog().getLastCommittedIndex() - LISTENER_LAG_ENTRIES_MAX;
   }
 
-  private CompletableFuture<Void> letListen(Member newcomer, RaftConfiguration now) {
+  private CompletableFuture<Void> letListen(long term, Member newcomer, RaftConfiguration now) {
+    List<RaftPeer> listeners = new ArrayList<>(List.of(Configuration.peer(newcomer)));
+    listeners.addAll(Configuration.readReplicas(now));
     return claimId(newcomer)
-        .thenCompose(
-            own -> change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer))))
+        .thenCompose(own -> orders.changeInTerm(term, now, now.getCurrentPeers(), listeners))
         .thenRun(() -> LOG.info("{} is a learner now", newcomer.id()));
   }
 
@@ -193,22 +221,23 @@ public final class MemberChanges {
    * leader that is elected meanwhile fails to make two senders for it (engine 3.3.0): so does each
    * one after it, for good.
    */
-  private CompletableFuture<Void> promote(Member listener, RaftConfiguration now) {
-    return dropListener(now).thenCompose(dropped -> letVote(listener));
+  private CompletableFuture<Void> promote(long term, Member listener, RaftConfiguration now) {
+    return dropListener(now).thenCompose(dropped -> letVote(term, listener));
   }
 
   private CompletableFuture<Void> dropListener(RaftConfiguration now) {
-    return change(now, now.getCurrentPeers(), List.of());
+    return change(now, now.getCurrentPeers());
   }
 
   /** The second half of a promotion. */
-  CompletableFuture<Void> letVote(Member newcomer) {
+  CompletableFuture<Void> letVote(long term, Member newcomer) {
     try {
       RaftConfiguration now = server.getDivision(group).getRaftConf();
       requireNoListener(now);
       List<RaftPeer> voters = new ArrayList<>(now.getCurrentPeers());
       voters.add(Configuration.peer(newcomer));
-      return change(now, voters, List.of())
+      return orders
+          .changeInTerm(term, now, voters, Configuration.readReplicas(now))
           .thenRun(() -> LOG.info("{} is a member now", newcomer.id()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -248,7 +277,7 @@ public final class MemberChanges {
           removal.checked().getCurrentPeers().stream()
               .filter(peer -> !peer.getId().toString().equals(removal.leaving()))
               .toList();
-      return change(removal.checked(), left, List.of());
+      return change(removal.checked(), left);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -275,11 +304,8 @@ public final class MemberChanges {
   }
 
   /** The read replicas stay as they are. */
-  private CompletableFuture<Void> change(
-      RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> learners) {
-    List<RaftPeer> listeners = new ArrayList<>(learners);
-    listeners.addAll(Configuration.readReplicas(now));
-    return orders.change(now, voters, listeners);
+  private CompletableFuture<Void> change(RaftConfiguration now, Collection<RaftPeer> voters) {
+    return orders.change(now, voters, Configuration.readReplicas(now));
   }
 
   static void requireNoListener(RaftConfiguration now) throws IOException {

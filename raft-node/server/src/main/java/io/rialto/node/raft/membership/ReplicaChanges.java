@@ -51,10 +51,11 @@ public final class ReplicaChanges {
    *     lead, or if another change or an upgrade is in flight
    */
   public CompletableFuture<Long> add(Member replica, Supplier<CompletableFuture<Void>> trial) {
-    return members.withoutUpgrades(() -> admit(replica, trial));
+    return members.withoutUpgrades(term -> admit(term, replica, trial));
   }
 
-  private CompletableFuture<Long> admit(Member replica, Supplier<CompletableFuture<Void>> trial) {
+  private CompletableFuture<Long> admit(
+      long term, Member replica, Supplier<CompletableFuture<Void>> trial) {
     try {
       RaftConfiguration now = committed();
       members.requireOwnId(replica, now);
@@ -75,9 +76,9 @@ public final class ReplicaChanges {
       return trial
           .get()
           .thenCompose(passed -> members.claimId(replica))
-          .thenCompose(own -> orders.change(now, now.getCurrentPeers(), replicas))
+          .thenCompose(own -> orders.changeInTerm(term, now, now.getCurrentPeers(), replicas))
           .thenRun(() -> LOG.info("{} is a read replica now", replica.id()))
-          .thenCompose(added -> admit(replica, trial));
+          .thenCompose(added -> admit(term, replica, trial));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

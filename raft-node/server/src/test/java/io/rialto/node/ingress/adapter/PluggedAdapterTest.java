@@ -116,10 +116,10 @@ class PluggedAdapterTest {
       assertThat(node.execute(command(wipe)).getMessage()).contains("cluster upgrade");
       assertThat(send(node, wipe)).isEqualTo(ResultCode.OVERLOADED);
 
-      assertThat(node.ingress.upgradeRows().join()).isPositive();
+      assertThat(node.upgrade().join()).isPositive();
 
       assertThat(versions(node)).containsExactly("v1", "v2");
-      assertThat(node.ingress.upgradeRows().join()).isZero();
+      assertThat(node.upgrade().join()).isZero();
       assertThat(send(node, wipe)).isEqualTo(ResultCode.OK);
     }
   }

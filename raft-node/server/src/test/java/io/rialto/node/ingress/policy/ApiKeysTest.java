@@ -394,7 +394,7 @@ class ApiKeysTest {
       assertThat(revoke(users.root, "bot", "")).isEqualTo(ResultCode.INVALID_ARGUMENT);
       assertThat(node.machine.log().toString()).doesNotContain("key_name");
 
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
       key = Token.parse(create(users.root, "bot", "trade").getSecret());
       login = Token.parse(users.token("root"));
       log = List.copyOf(node.machine.log());

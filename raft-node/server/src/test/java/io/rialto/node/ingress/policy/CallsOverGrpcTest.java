@@ -184,7 +184,7 @@ class CallsOverGrpcTest {
       assertThat(early.getMessage()).contains("cluster upgrade");
       assertThat(early.getLogIndex()).isZero();
 
-      existing.ingress.upgradeRows().join();
+      existing.upgrade().join();
 
       assertThat(existing.execute(topUp("ann", 9)).getCode()).isEqualTo(ResultCode.OK);
     }

@@ -123,7 +123,7 @@ class InvitationsTest {
                   accept(node, "any", "alice")))
           .allMatch(reply -> reply.getMessage().contains("cluster upgrade"));
       assertThat(node.machine.log().toString()).doesNotContain("invitation");
-      node.ingress.upgradeRows().join();
+      node.upgrade().join();
       secret = create(node.channel, 1, DAY_MILLIS).getSecret();
       log = List.copyOf(node.machine.log());
     }

@@ -25,7 +25,6 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.node.FreePorts;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
@@ -73,7 +72,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("full")
 @Tag("suite-clients")
-@Isolated("sets a system property, and reads the log on standard error")
+@Isolated("reads the log on standard error")
 class RosterPrivacyTest {
   private static final String LOGIN = "student7";
   private static final String NAME = "Zenobia Quorbington";
@@ -89,7 +88,6 @@ class RosterPrivacyTest {
 
   @BeforeEach
   void start() throws Exception {
-    System.setProperty(TargetFormat.PROPERTY, "10");
     System.setErr(new PrintStream(log, true, UTF_8));
     Transport transport = new TestCa(work).transport("127.0.0.1");
     proxy = new ScriptedQuoteProxy("key1", transport);
@@ -107,7 +105,6 @@ class RosterPrivacyTest {
   @AfterEach
   void stop() {
     System.setErr(standardError);
-    System.clearProperty(TargetFormat.PROPERTY);
     nobody.shutdownNow();
     cluster.close();
     proxy.close();

@@ -112,7 +112,7 @@ class ListenerTest {
     cluster.add("alice", "between the halves");
     askUntil(false);
     letTheListenerGo();
-    interrupt(members -> members.letVote(newcomer));
+    interrupt(members -> members.letVote(term(), newcomer));
 
     // Three of four are needed.
     assertServesWithTheNewcomer();
@@ -158,15 +158,15 @@ class ListenerTest {
       await()
           .atMost(InProcessCluster.PATIENCE)
           .until(() -> leader.machine().lastLogIndex() > before);
-      leader.members().letVote(newcomer).join();
+      leader.members().letVote(term(), newcomer).join();
 
-      assertThatThrownBy(() -> leader.members().withoutNewcomers(ListenerTest::pass).join())
+      assertThatThrownBy(() -> leader.members().withoutNewcomers(term -> pass()).join())
           .hasMessageContaining("n4 is being taken in");
     } finally {
       cluster.release(id);
     }
     assertServesWithTheNewcomer();
-    assertThat(leader.members().withoutNewcomers(ListenerTest::pass)).isCompleted();
+    assertThat(leader.members().withoutNewcomers(term -> pass())).isCompleted();
   }
 
   @Test
@@ -229,6 +229,10 @@ class ListenerTest {
     } catch (IOException closed) {
       return false;
     }
+  }
+
+  private long term() {
+    return leader().machine().leadership().term();
   }
 
   private RaftNode leader() {
