@@ -112,10 +112,15 @@ final class ClusterUpgrade {
   }
 
   /**
-   * Whether a jar is going into the log. Entries then go one at a time, so that no part can follow
-   * one that is lost.
+   * Whether entries must go one at a time. No part of a jar may follow one that is lost. And the
+   * failure of another entry would end an upgrade whose own entry still commits: this node would
+   * then admit newcomers, and build entries, for the earlier format.
    */
-  boolean isSendingJar() {
+  boolean needsLoneEntries() {
+    return isRequested() || isSendingJar();
+  }
+
+  private boolean isSendingJar() {
     return upload != null || isLastPartInFlight;
   }
 
@@ -127,6 +132,7 @@ final class ClusterUpgrade {
     }
     newerMark = newerMark.filter(mark -> mark.version() > result.machineVersion());
     appliedRowForm = result.rowForm();
+    rowForm = Math.max(rowForm, appliedRowForm);
     if (isUpToDate()) {
       takeUpgrades().forEach(upgraded -> upgraded.complete(result.index()));
     }

@@ -487,7 +487,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean mayFill() {
-    return (upgrade.isSendingJar() || rewind.isRequested())
+    return (upgrade.needsLoneEntries() || rewind.isRequested())
         ? inFlight.isEmpty()
         : assembly.mayFill(inFlight.size());
   }

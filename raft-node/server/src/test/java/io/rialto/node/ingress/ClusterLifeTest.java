@@ -9,9 +9,17 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Operations;
+import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
+import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -22,8 +30,10 @@ import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -258,6 +268,44 @@ class ClusterLifeTest {
     assertThat(rowForm()).isEqualTo(before);
     assertThat(node.upgrade().join()).isPositive();
     assertThat(rowForm()).isEqualTo(Chassis.NEWEST_FORM);
+  }
+
+  /** Its failure would end the upgrade for the leader, although the upgrade still commits. */
+  @Test
+  void noEntryFollowsAnUpgradeThatIsInFlight() {
+    node =
+        new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, TestNode.formatNineLog());
+    node.openStream();
+    node.machine.beforeEachAppend(
+        entry -> {
+          if (entry.getRowForm() == Chassis.NEWEST_FORM) {
+            node.machine.hold();
+          }
+        });
+    CompletableFuture<Long> upgrade = node.upgrade();
+    await().atMost(PATIENCE).until(() -> node.machine.heldEntries() == 1);
+
+    ReplyTo ignored =
+        new ReplyTo() {
+          @Override
+          public void settled(Result result) {}
+
+          @Override
+          public void refused(Refusal refusal) {}
+        };
+    Sequencer sequencer = node.ingress.sequencer();
+    sequencer.accept(
+        Stream.generate(() -> Operations.openSession(Caller.NOBODY, ignored))
+            .limit(2L * Limits.ENTRY_AHEAD_OPERATIONS_MIN)
+            .toList());
+    // Told of a peer's clock, the sequencer submits what it may.
+    sequencer.clockRead("n2", ClockReading.getDefaultInstance());
+    CompletableFuture<Integer> held = new CompletableFuture<>();
+    sequencer.whileLeading(time -> held.complete(node.machine.heldEntries()));
+
+    assertThat(held).succeedsWithin(PATIENCE).isEqualTo(1);
+    node.machine.release();
+    assertThat(upgrade.join()).isPositive();
   }
 
   @Test
