@@ -10,7 +10,7 @@
   <artifactId>client-parts</artifactId>
   <packaging>pom</packaging>
   <name>client-parts</name>
-  <description>The SDK, the trading verbs, the jar that brings both, the console, and administration.</description>
+  <description>The parent of Rialto's SDK, command line and console.</description>
 
   <modules>
     <module>scripted-node</module>

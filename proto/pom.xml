@@ -9,7 +9,7 @@
   </parent>
   <artifactId>proto</artifactId>
   <name>proto</name>
-  <description>The contracts: public interfaces and the format of the log.</description>
+  <description>Rialto's Protocol Buffers schemas: the gRPC APIs and the format of the log.</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <name>cli</name>
-  <description>The trading verbs, and the file that says where a cluster is.</description>
+  <description>Rialto's trading subcommands, and the base of a custom state machine's own.</description>
 
   <dependencies>
     <dependency>

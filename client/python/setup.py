@@ -21,6 +21,6 @@ def requirements() -> list[str]:
 
 
 # A source distribution has them already, and no contracts beside it.
-if (HERE.parents[1] / "proto").is_dir():
+if not (HERE / "PKG-INFO").exists() and (HERE / "../../proto").is_dir():
     subprocess.run([HERE / "generate"], check=True)
 setup(install_requires=requirements(), license="Apache-2.0")

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>sdk</artifactId>
   <name>sdk</name>
-  <description>The SDK: sessions, safe retries, reads. Brings gRPC and the contracts, and no logger.</description>
+  <description>The Java client of Rialto, a replicated trading service: sessions, safe retries and reads. It brings gRPC and the schemas, and no logger.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
   <artifactId>machine-parent</artifactId>
   <packaging>pom</packaging>
   <name>machine-parent</name>
-  <description>The parent of a machine's project: makes target/NAME.jar of its contract and its Java.</description>
+  <description>The parent of a custom state machine's project: builds target/NAME.jar for Rialto from a schema and Java sources.</description>
 
   <properties>
     <!-- A machine has a version of its own, and its authors format as they like. -->

@@ -12,7 +12,7 @@
 
   <artifactId>machine</artifactId>
   <name>machine</name>
-  <description>What a machine of one's own is written against, and how its jar is loaded.</description>
+  <description>The API for custom state machines that Rialto replicates, and the loader of their jars.</description>
 
   <dependencies>
     <dependency>

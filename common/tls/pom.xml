@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tls</artifactId>
   <name>tls</name>
-  <description>Certificates from a folder: who is a node, and how clients know one. Also the durable file writer.</description>
+  <description>The certificate handling that Rialto's nodes and clients share, and the durable file writer.</description>
 
   <dependencies>
     <dependency>
