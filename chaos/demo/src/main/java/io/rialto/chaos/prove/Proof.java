@@ -1,6 +1,7 @@
 package io.rialto.chaos.prove;
 
 import com.google.protobuf.ByteString;
+import io.rialto.admin.cluster.HashComparison;
 import io.rialto.chaos.audit.Claim;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.Member;
@@ -15,9 +16,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -76,55 +78,40 @@ final class Proof {
   /** Whether all nodes that run hold the same; one that was started lately is waited for. */
   private Claim replicas(long logIndex) throws InterruptedException {
     long deadline = System.nanoTime() + HASHES_MAX.toNanos();
-    Set<ByteString> hashes = new HashSet<>();
-    int known = 0;
-    int running = 0;
-    do {
-      hashes.clear();
-      known = 0;
-      List<NodeStatus> nodes = statuses(logIndex);
-      running = nodes.size();
-      for (NodeStatus node : nodes) {
-        if (!node.getHashAt().isEmpty()) {
-          hashes.add(node.getHashAt());
-          known++;
-        }
-      }
-      if (known < running) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-      }
-    } while (known < running && System.nanoTime() < deadline);
+    Map<String, ByteString> hashes = hashesAt(logIndex);
+    while (hashes.containsValue(ByteString.EMPTY) && System.nanoTime() < deadline) {
+      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      hashes = hashesAt(logIndex);
+    }
+    long known = hashes.values().stream().filter(hash -> !hash.isEmpty()).count();
     return new Claim(
-        hashes.size() == 1 && known == running,
+        new HashComparison(logIndex, hashes).agrees(),
         "all replicas hold the same",
-        known + " of " + running + " running nodes, at log index " + logIndex);
+        known + " of " + hashes.size() + " running nodes, at log index " + logIndex);
   }
 
-  private List<NodeStatus> statuses(long logIndex) throws InterruptedException {
+  private Map<String, ByteString> hashesAt(long logIndex) throws InterruptedException {
     Set<String> all = new HashSet<>(endpoints);
-    List<NodeStatus> first = ask(all, logIndex);
-    first.forEach(
-        node -> node.getMembersList().stream().map(Member::getEndpoint).forEach(all::add));
-    return ask(all, logIndex);
+    for (NodeStatus node : ask(all, logIndex).values()) {
+      node.getMembersList().stream().map(Member::getEndpoint).forEach(all::add);
+    }
+    Map<String, ByteString> hashes = new HashMap<>();
+    ask(all, logIndex).forEach((endpoint, node) -> hashes.put(endpoint, node.getHashAt()));
+    return hashes;
   }
 
-  private List<NodeStatus> ask(Set<String> nodes, long logIndex) throws InterruptedException {
-    List<CompletableFuture<NodeStatus>> asked =
-        nodes.stream().map(endpoint -> client.status(endpoint, logIndex)).toList();
-    List<NodeStatus> answers = new ArrayList<>();
-    for (CompletableFuture<NodeStatus> status : asked) {
-      // What does not run holds nothing that could differ.
-      answers.addAll(answer(status).stream().toList());
+  private Map<String, NodeStatus> ask(Set<String> nodes, long logIndex)
+      throws InterruptedException {
+    Map<String, CompletableFuture<NodeStatus>> asked = new HashMap<>();
+    nodes.forEach(endpoint -> asked.put(endpoint, client.status(endpoint, logIndex)));
+    Map<String, NodeStatus> answers = new HashMap<>();
+    for (String endpoint : nodes) {
+      try {
+        answers.put(endpoint, asked.get(endpoint).get());
+      } catch (ExecutionException down) {
+        // What does not run holds nothing that could differ.
+      }
     }
     return answers;
-  }
-
-  private static Optional<NodeStatus> answer(CompletableFuture<NodeStatus> status)
-      throws InterruptedException {
-    try {
-      return Optional.of(status.get());
-    } catch (ExecutionException down) {
-      return Optional.empty();
-    }
   }
 }
