@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Operation.ByUser;
 import io.rialto.node.machine.chassis.Operation.RequestCommand;
@@ -84,7 +85,7 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
 
   private static SampleLog of(long seed, int count, boolean raisesFormat) {
     RandomEntries random = new RandomEntries(seed);
-    RowsInMemory rows = new RowsInMemory();
+    InMemoryState rows = new InMemoryState();
     Chassis machine = Trading.chassis(rows, LIMITS);
     SampleLog log = new SampleLog(seed, new ArrayList<>(), new TreeSet<>());
     while (log.entries.size() < count) {

@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Operation.ByUser;
 import io.rialto.node.machine.chassis.Operation.OpenSession;
@@ -67,8 +68,8 @@ public final class SideBySide {
   private static final int RESTART_INTERVAL = 3;
 
   private final Trading trading;
-  private final RowsInMemory rows = new RowsInMemory();
-  private final RowsInMemory secondRows = new RowsInMemory();
+  private final InMemoryState rows = new InMemoryState();
+  private final InMemoryState secondRows = new InMemoryState();
   private final Chassis machine;
   private Chassis second;
   private final NaiveModel model;

@@ -40,9 +40,22 @@ public final class InMemoryState implements StateReader {
     return tables.get(table).size();
   }
 
+  /** The first table whose rows differ, or null if none does. */
+  public Table differenceTo(InMemoryState other) {
+    for (Table table : Table.values()) {
+      if (count(table) != other.count(table)
+          || !tables.get(table).entrySet().stream()
+              .allMatch(row -> Arrays.equals(row.getValue(), other.get(table, row.getKey())))) {
+        return table;
+      }
+    }
+    return null;
+  }
+
   @Override
   public byte[] get(Table table, byte[] key) {
-    return tables.get(table).get(key);
+    byte[] value = tables.get(table).get(key);
+    return value == null ? null : value.clone();
   }
 
   @Override
@@ -50,7 +63,7 @@ public final class InMemoryState implements StateReader {
     TreeMap<byte[], byte[]> rows = tables.get(table);
     SortedMap<byte[], byte[]> range = to == null ? rows.tailMap(from) : rows.subMap(from, to);
     for (Map.Entry<byte[], byte[]> row : range.entrySet()) {
-      if (!visitor.visit(row.getKey(), row.getValue())) {
+      if (!visitor.visit(row.getKey().clone(), row.getValue().clone())) {
         return;
       }
     }
