@@ -79,7 +79,7 @@ final class CliReference {
     return "\n### "
         + spec.qualifiedName()
         + "\n"
-        + text(spec.usageMessage().description())
+        + description(spec.usageMessage().description())
         + "\n"
         + paragraph("Alias", String.join(", ", spec.aliases()))
         + (own.isEmpty() ? "" : "\n" + table(own))
@@ -151,8 +151,21 @@ final class CliReference {
     return "`" + value + "`";
   }
 
+  /** Joins the lines, except that indented ones become a list, with a colon after each label. */
+  private static String description(String[] lines) {
+    StringBuilder markdown = new StringBuilder();
+    boolean isInList = false;
+    for (String line : lines) {
+      boolean isItem = line.startsWith(" ");
+      markdown.append(isItem != isInList ? "\n\n" : isItem ? "\n" : " ");
+      markdown.append(isItem ? "* " + text(line.strip().replaceFirst(" {2,}", ": ")) : text(line));
+      isInList = isItem;
+    }
+    return markdown.toString().replaceAll(" +", " ").strip();
+  }
+
   /** One line, in which nothing is taken for Markdown. */
-  private static String text(String[] lines) {
+  private static String text(String... lines) {
     return String.join(" ", lines)
         .replace("%n", " ")
         .replace("%%", "%")

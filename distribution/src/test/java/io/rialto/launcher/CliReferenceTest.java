@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class CliReferenceTest {
   private static final Path PAGE = Path.of("../docs/reference/cli.md");
@@ -26,5 +27,27 @@ class CliReferenceTest {
     assertThat(PAGE)
         .as("to update it: cp distribution/target/cli.md docs/reference")
         .hasSameTextualContentAs(current);
+  }
+
+  @Test
+  void indentedLinesOfADescriptionBecomeAList() {
+    CommandLine all = HelpMain.allSubcommands();
+    all.getSubcommands()
+        .get("experiments")
+        .getCommandSpec()
+        .usageMessage()
+        .description("Measures.", "They are:", "  a  first *", "  b  second", "Takes", "minutes.");
+
+    assertThat(new CliReference(all).markdown())
+        .contains(
+            """
+            ### rialto experiments
+            Measures. They are:
+
+            * a: first \\*
+            * b: second
+
+            Takes minutes.
+            """);
   }
 }

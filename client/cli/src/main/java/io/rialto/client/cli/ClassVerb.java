@@ -9,9 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "class",
     mixinStandardHelpOptions = true,
-    description =
-        "Manages a class of students. For administrators; needs authentication and storage format"
-            + " 10.",
+    description = "Manages a class of students. For administrators; needs authentication.",
     subcommands = {
       ClassImportVerb.class,
       ClassCardsVerb.class,

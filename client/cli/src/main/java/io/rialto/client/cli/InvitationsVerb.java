@@ -58,8 +58,7 @@ final class InvitationsVerb implements Runnable {
     @Option(
         names = "--group",
         paramLabel = "GROUP",
-        description =
-            "The group of those who sign up, such as \"Period 3\". Needs storage format 10.")
+        description = "The group of those who sign up, such as \"Period 3\".")
     private String group = "";
 
     @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     name = "link",
     description =
         "Prints a link that logs a browser in to the console as you. It works once, within 15"
-            + " minutes, and replaces your earlier link. Needs storage format 10.")
+            + " minutes, and replaces your earlier link.")
 final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
 
   @Option(

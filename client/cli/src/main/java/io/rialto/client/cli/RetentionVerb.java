@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "retention",
     description =
         "Deletes audit events for good once they are older than TIME, instead of archiving them."
-            + " It asks first. For administrators; needs storage format 10.")
+            + " It asks first. For administrators.")
 final class RetentionVerb extends AccessCall implements Callable<Integer> {
   @Parameters(
       paramLabel = "TIME|off",

@@ -140,13 +140,13 @@ final class RulesVerb {
         paramLabel = "PERCENT",
         description =
             "The most that an account may put into one stock, as a percentage of the starting"
-                + " cash, 1 to 1000; 0 for no limit. Needs storage format 10.")
+                + " cash, 1 to 1000; 0 for no limit.")
     private Integer positionLimitPercent;
 
     @Option(
         names = "--contest-name",
         paramLabel = "TEXT",
-        description = "At most 80 characters; '' for none. Needs storage format 10.")
+        description = "At most 80 characters; '' for none.")
     private String contestName;
 
     private SetRulesRequest request() {

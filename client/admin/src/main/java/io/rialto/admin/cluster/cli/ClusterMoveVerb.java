@@ -43,7 +43,7 @@ final class ClusterMoveVerb extends SuccessorVerb {
       names = "--keep-data",
       description =
           "Keep the node's id and data; with --endpoints, this needs --to. Without NODE, record the"
-              + " addresses at which all nodes run. Needs storage format 10.")
+              + " addresses at which all nodes run.")
   private boolean keepsData;
 
   /** Of the subcommands that act on a member, only this one can do without it. */

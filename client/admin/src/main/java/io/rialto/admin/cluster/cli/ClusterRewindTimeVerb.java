@@ -18,8 +18,7 @@ import picocli.CommandLine.Spec;
     name = "rewind-time",
     description = {
       "Sets log time back to the nodes' clocks, after wrong clocks have moved it ahead.",
-      "Correct the clocks first. All acknowledged commands are kept. Needs storage format 7"
-          + " or later."
+      "Correct the clocks first. All acknowledged commands are kept."
     },
     exitCodeList = {
       "0:log time was rewound, or is at most 60 s ahead",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows which stock symbols the cluster accepts, or switches it to exchange symbols.",
       "course: 1 to 3 letters. exchange: tickers of up to 20 characters, such as AAPL or BRK.B.",
-      "The switch needs storage format 6 and cannot be undone. Upgrade the quote proxies first."
+      "The switch cannot be undone."
     },
     exitCodeList = {
       "0:the setting is shown, and is the one that was asked for",

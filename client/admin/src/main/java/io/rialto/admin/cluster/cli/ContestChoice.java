@@ -29,8 +29,8 @@ final class ContestChoice {
       names = "--contest",
       description =
           "Create the cluster for a trading contest: as --secure, with fair rules that suit the"
-              + " price source, and print an invitation. Later starts keep your settings. In"
-              + " storage format 10, each start prints a login link, except to a file or a journal.")
+              + " price source, and print an invitation. Later starts keep your settings. Each"
+              + " start prints a login link, except to a file or a journal.")
   private boolean isAsked;
 
   @Option(
