@@ -387,7 +387,8 @@ class MarketPageTest {
 
   @Test
   void withoutALeaderOrAPriceSourceTheMarketStillExplainsItsPrices() {
-    node.status = Nodes.status("n1", 9, Role.FOLLOWER, "").setRowForm(9).build();
+    node.status =
+        Nodes.status("n1", 9, Role.FOLLOWER, "").setRowForm(9).setSymbols(Symbols.EXCHANGE).build();
     page.navigate(server.address() + "#market");
     page.locator(".chips").getByText("Technology").click();
 
