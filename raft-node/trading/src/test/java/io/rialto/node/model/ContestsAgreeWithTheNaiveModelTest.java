@@ -3,7 +3,6 @@ package io.rialto.node.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.machine.Messages;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.LogClock;
@@ -139,7 +138,7 @@ class ContestsAgreeWithTheNaiveModelTest {
     int steps = STEPS_PER_ENTRY.get(seed % STEPS_PER_ENTRY.size());
     SideBySide both =
         new SideBySide(new MachineLimits(5, 24, 10_000, 2, seed % 3 * 65_536L, steps));
-    RandomContestLog log = new RandomContestLog(seed, both, Chassis.NEWEST_FORM);
+    RandomContestLog log = new RandomContestLog(seed, both, 9);
     for (int index = 1; index <= RandomGroupLog.ENTRIES; index++) {
       try {
         step(both, log);
