@@ -1,6 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.model.SampleLog;
@@ -32,7 +33,9 @@ public record Expectation(Map<String, String> figures) {
     figures.put("hash", HexFormat.of().formatHex(applied.hash()));
     figures.put("rows", StateDigest.ofRows(state));
     figures.put("form", Long.toString(Rows.formOf(state)));
-    figures.put("audit", StateDigest.ofAuditLog(state));
+    if (MachineMark.in(state).equals(MachineMark.BUILT_IN)) {
+      figures.put("audit", StateDigest.ofAuditLog(state));
+    }
     return new Expectation(figures);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
@@ -15,12 +16,12 @@ import io.rialto.node.machine.trading.RowVariants;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
-import io.rialto.node.trading.HostedTrading;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,44 +40,51 @@ class FixtureCoverageTest {
   private static final Set<String> SINGLE_ROWS = new HashSet<>();
   private static final Set<String> CALLS = new HashSet<>();
   private static final Map<Integer, RowVariants> VARIANTS =
-      Map.of(8, new RowVariants(), 9, new RowVariants());
-  private static int ordersAtUpgrades;
+      Map.of(8, new RowVariants(), 9, new RowVariants(), 10, new RowVariants());
+  private static final Set<String> OPERATIONS = new HashSet<>();
+  private static final Set<String> ROWS_AT_UPGRADES = new HashSet<>();
 
   @BeforeAll
   static void replay(@TempDir Path work) throws Exception {
     for (Path log : FixturesTest.logs()) {
       Expectation expected = FixturesTest.expected(log);
-      if (expected.format() < 8) {
+      // The log of backlogs is long, and has no other kind of row.
+      if (expected.format() < 8 || log.endsWith("backlogs.entries.gz")) {
         continue;
       }
+      List<Entry> entries = LogFile.read(log);
       try (MachineState state =
           MachineState.open(
               new LiveDirectory(work.resolve(expected.format() + "-" + log.getFileName())),
               null,
               StoreOptions.standard(),
-              new HostedTrading(expected.limits()),
+              FixturesTest.machineOf(entries, expected.limits()),
               failure -> {})) {
-        for (Entry entry : LogFile.read(log)) {
+        int format = 0;
+        for (Entry entry : entries) {
           EntryResult result = state.apply(entry, false);
           try (StateView view = state.view()) {
             if (result.rowForm() == expected.format()) {
-              noteVariants(entry, result, view);
+              VARIANTS.get(result.rowForm()).note(view, result.changes());
+            }
+            if (result.rowForm() == expected.format() && result.rowForm() > format) {
+              noteUpgrade(format + " to " + result.rowForm(), view);
             }
             if (result.rowForm() == Chassis.NEWEST_FORM) {
               noteKinds(entry, result);
             }
           }
+          format = result.rowForm();
         }
       }
     }
   }
 
-  private static void noteVariants(Entry entry, EntryResult result, StateView view) {
-    if (entry.rowForm() == 8) {
-      view.scan(Table.OPEN_ORDERS, new byte[0], null, (key, row) -> ++ordersAtUpgrades > 0);
+  private static void noteUpgrade(String formats, StateView view) {
+    for (Table table : Table.values()) {
+      view.scan(
+          table, new byte[0], null, (key, row) -> ROWS_AT_UPGRADES.add(formats + ": " + table));
     }
-    RowVariants variants = VARIANTS.get(result.rowForm());
-    result.changes().forEach((table, key, value) -> variants.note(view, table, key, value));
   }
 
   private static void noteKinds(Entry entry, EntryResult result) {
@@ -90,35 +98,27 @@ class FixtureCoverageTest {
               }
             });
     for (int place = 0; place < result.results().size(); place++) {
-      if (entry.operations().get(place) instanceof Operation.RequestCommand request
-          && request.command() instanceof Call call
-          && result.results().get(place).reply().outcome() == Outcome.OK) {
+      if (result.results().get(place).reply().outcome() != Outcome.OK) {
+        continue;
+      }
+      Operation asked = entry.operations().get(place);
+      Operation operation = asked instanceof Operation.ByUser by ? by.operation() : asked;
+      OPERATIONS.add(operation.getClass().getSimpleName());
+      if (operation instanceof Operation.RequestCommand request
+          && request.command() instanceof Call call) {
         CALLS.add(call.type());
       }
     }
   }
 
-  /**
-   * Formats 1 to 3 wrote two of the rest. The others are a custom state machine's, or of the format
-   * in development.
-   */
+  /** Formats 1 to 3 wrote two of the rest. The third holds a custom state machine's facts. */
   @Test
   void everyTableOfTradingIsWritten() {
     assertThat(EnumSet.complementOf(EnumSet.copyOf(TABLES)))
-        .containsExactly(
-            Table.RECEIPT_BLOCKS,
-            Table.EXPIRIES,
-            Table.AUDIT_BY_USER,
-            Table.PLUGGED,
-            Table.FACTS,
-            Table.CODE,
-            Table.RECEIPT_INDEX);
+        .containsExactly(Table.EXPIRIES, Table.AUDIT_BY_USER, Table.FACTS);
   }
 
-  /**
-   * The rest are written by conversions from older formats, for a custom state machine, or in the
-   * format in development.
-   */
+  /** The rest are written by conversions from older formats. */
   @Test
   void everySingleRowOfTradingIsWritten() throws IllegalAccessException {
     Set<String> unwritten = new HashSet<>();
@@ -128,15 +128,7 @@ class FixtureCoverageTest {
         unwritten.add(field.getName());
       }
     }
-    assertThat(unwritten)
-        .containsExactlyInAnyOrder(
-            "UPGRADE_TO_SECOND",
-            "UPGRADE",
-            "SLOTTED",
-            "MACHINE",
-            "CODE",
-            "INTERRUPTION",
-            "RETENTION");
+    assertThat(unwritten).containsExactlyInAnyOrder("UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED");
   }
 
   @ParameterizedTest
@@ -162,7 +154,7 @@ class FixtureCoverageTest {
 
   @Test
   void aLogIsUpgradedWithOpenOrdersAndPrices() {
-    assertThat(ordersAtUpgrades).isPositive();
+    assertThat(ROWS_AT_UPGRADES).contains("7 to 8: OPEN_ORDERS");
     assertWritten(8, "quote ", "moved by the upgrade");
   }
 
@@ -173,6 +165,46 @@ class FixtureCoverageTest {
     assertWritten(9, "problem ", "AFTER_CLOSE", "OLDER_THAN_FILL");
     assertWritten(9, "doubt ", "unconfirmed", "split");
     assertWritten(9, "evidence ", "of a fill", "of a later price", "before the first fetch");
+  }
+
+  @Test
+  void aLogIsUpgradedToFormat10WithOpenOrdersAndEarlierReceipts() {
+    assertThat(ROWS_AT_UPGRADES)
+        .contains(
+            "9 to 10: OPEN_ORDERS", "9 to 10: RECEIPTS", "9 to 10: HOLDINGS", "9 to 10: CODE");
+    assertWritten(10, "receipt row ", "taken back", "deleted");
+  }
+
+  @Test
+  void whatFormat10AddsToTradingIsWritten() {
+    assertWritten(10, "", "position_limit_percent", "contest_name");
+    assertWritten(10, "linked order ", "filled", "rejected", "over the limit");
+    assertWritten(10, "linked transfer ", "completed", "rejected", "taken back");
+    assertWritten(10, "linked ", "with an index row", "in a later block");
+    assertWritten(10, "receipt ", "block deleted", "index deleted", "of a split with a warning");
+    assertWritten(
+        10, "activity ", "unknown", "opened", "incomplete", "counted", "reset", "in a closing");
+    assertWritten(
+        10, "holders ", "being counted", "counted", "none at a move", "after a move", "deleted");
+    assertWritten(10, "corrected ", "with holdings", "without holdings");
+  }
+
+  @Test
+  void whatFormat10AddsToTheRuntimeIsWritten() {
+    assertWritten(10, "jar ", "first", "later", "without an index");
+    assertWritten(10, "retention ", "on", "changed", "off");
+    assertWritten(
+        10, "roster ", "student", "import", "number", "revision", "card", "link", "invitation");
+    assertWritten(10, "roster ", "student deleted", "number deleted", "link deleted");
+    assertThat(OPERATIONS)
+        .contains(
+            "PutStudents",
+            "MakeCards",
+            "RevokeCards",
+            "UseCard",
+            "CreateLink",
+            "UseLink",
+            "SetRetention");
   }
 
   private static void assertWritten(int format, String kind, String... variants) {
@@ -216,6 +248,29 @@ class FixtureCoverageTest {
   @Test
   void format9AddsOnlyTheCommandThatItWasReleasedWith() {
     assertThat(commandsSince(9)).containsExactly("CorrectRankingRequest");
+  }
+
+  /** And for a node of 0.5.0. */
+  @Test
+  void format10AddsOnlyTheCommandThatItWasReleasedWith() {
+    assertThat(commandsSince(10)).containsExactly("TakeBackDepositRequest");
+  }
+
+  /** A feature that joined a released format would make its nodes compute different states. */
+  @Test
+  void format10HasOnlyTheFeaturesThatItWasReleasedWith() {
+    assertThat(Feature.values())
+        .filteredOn(feature -> feature.firstFormat() == 10)
+        .containsExactlyInAnyOrder(
+            Feature.JAR_INDEX,
+            Feature.MEMBER_MOVES,
+            Feature.ROSTER,
+            Feature.POSITION_LIMIT,
+            Feature.DEPOSIT_REVERSALS,
+            Feature.ACCOUNT_ACTIVITY,
+            Feature.UNHELD_STOCKS,
+            Feature.AUDIT_RETENTION,
+            Feature.RECEIPT_BLOCKS);
   }
 
   private static Stream<String> commandsSince(int format) {

@@ -2,7 +2,9 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.trading.AccountReader;
@@ -10,7 +12,9 @@ import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.plugged.Board;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
@@ -22,6 +26,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,9 +45,21 @@ class FixturesTest {
 
   @TempDir Path work;
 
+  /** In the order of their storage formats. */
   static List<Path> versions() throws IOException, URISyntaxException {
     URL fixtures = FixturesTest.class.getResource("/fixtures");
-    return list(Path.of(fixtures.toURI())).stream().filter(Files::isDirectory).toList();
+    return list(Path.of(fixtures.toURI())).stream()
+        .filter(Files::isDirectory)
+        .sorted(Comparator.comparingInt(FixturesTest::rank))
+        .toList();
+  }
+
+  /** Those named "v1" to "v10" come before "format-10". */
+  private static int rank(Path version) {
+    String name = version.getFileName().toString();
+    return name.startsWith("v")
+        ? Integer.parseInt(name.substring(1)) - 1
+        : Integer.parseInt(name.substring("format-".length()));
   }
 
   static List<Path> logs() throws IOException, URISyntaxException {
@@ -64,18 +81,26 @@ class FixturesTest {
   void theEntriesOfALogGiveTheSameHashRowsAndAuditLog(Path log) throws Exception {
     LiveDirectory live = new LiveDirectory(work);
     Expectation expected = expected(log);
+    List<Entry> entries = LogFile.read(log);
     try (MachineState state =
         MachineState.open(
             live,
             null,
             StoreOptions.standard(),
-            new HostedTrading(expected.limits()),
+            machineOf(entries, expected.limits()),
             failure -> {})) {
-      LogFile.read(log).forEach(entry -> state.apply(entry, false));
+      entries.forEach(entry -> state.apply(entry, false));
       try (StateView view = state.view()) {
         assertThat(Expectation.of(view).figures()).containsAllEntriesOf(expected.comparable());
       }
     }
+  }
+
+  /** Trading, unless the log begins with a jar. */
+  static HostedMachine machineOf(List<Entry> log, MachineLimits limits) {
+    return log.isEmpty() || log.get(0).code() == null
+        ? new HostedTrading(limits)
+        : Board.plugged(1);
   }
 
   static Expectation expected(Path log) throws IOException {
@@ -138,9 +163,12 @@ class FixturesTest {
 
   /** Nothing is lost, nothing is applied again, a retry finds its reply, and the next is taken. */
   private void assertGoesOn(Expectation expected) throws Exception {
-    boolean hasScript = expected.format() >= 6;
-    boolean hasFormat7 = expected.format() >= 7;
-    boolean hasFormat8 = expected.format() >= 8;
+    // The directory of format 10 has a retention period, and so none of the earlier scripts.
+    boolean hasFormat10 = expected.format() >= 10;
+    boolean hasScript = expected.format() >= 6 && !hasFormat10;
+    boolean hasFormat7 = expected.format() >= 7 && !hasFormat10;
+    boolean hasFormat8 = expected.format() >= 8 && !hasFormat10;
+    boolean replays = Files.notExists(work.resolve("live"));
     Identity.claim(work, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, false);
     try (InProcessCluster node = InProcessCluster.lone(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {
@@ -157,6 +185,10 @@ class FixturesTest {
         }
         if (hasFormat8) {
           Format8Script.assertStored(view);
+        }
+        if (hasFormat10) {
+          Format10Script.assertStored(view);
+          MoveScript.assertStored(work);
         }
       }
       long cash = expected.number("cashCents");
@@ -176,6 +208,12 @@ class FixturesTest {
       }
       if (hasFormat8) {
         Format8Script.assertClosingEnds(node);
+      }
+      if (hasFormat10) {
+        Format10Script.assertGoesOn(node, now);
+      }
+      if (hasFormat10 && replays) {
+        MoveScript.assertReplayed(node);
       }
       assertThat(node.halts()).isEmpty();
     }

@@ -209,10 +209,10 @@ public final class RandomContestLog {
   private void organize(Closing closing, List<Operation> operations) {
     boolean isRunning = List.of("pricing", "valuing").contains(closing.getStatus());
     int idleEntries = closing.getFinal() ? 3 : 12;
-    if (calls.format == 9) {
+    if (calls.format >= 9) {
       idleEntries = closing.getFinal() ? 4 : 2;
     }
-    if (calls.format == 9 && closing.getFinal()) {
+    if (calls.format >= 9 && closing.getFinal()) {
       correct(closing, operations);
     }
     if (random.nextInt(isRunning ? 60 : idleEntries) == 0) {

@@ -81,6 +81,18 @@ final class AccessEncoder {
           .setUser(accept.user())
           .setPassword(accept.password())
           .setInvitation(accept.secret());
+    } else if (operation instanceof Operation.UseCard card) {
+      encode(card.change(), logged);
+      logged.getSetPasswordBuilder().setCard(card.code());
+    } else if (operation instanceof Operation.CreateLink link) {
+      logged
+          .getCreateLinkBuilder()
+          .setUser(link.user())
+          .setSecret(link.secret())
+          .setLifeMillis(link.lifeMillis());
+    } else if (operation instanceof Operation.UseLink link) {
+      encode(link.logIn(), logged);
+      logged.getLogInBuilder().setLink(link.secret());
     } else {
       throw new IllegalArgumentException("nobody has said how to write " + operation);
     }

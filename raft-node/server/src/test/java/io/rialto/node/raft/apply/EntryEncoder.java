@@ -38,7 +38,7 @@ public final class EntryEncoder {
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
     if (rowForm >= 8) {
-      logged.setFormatVersion(rowForm == 8 ? 5 : 6);
+      logged.setFormatVersion((int) rowForm - 3);
     } else if (rowForm == 7) {
       logged.setFormatVersion(4).setFormatRevision(Rows.REVISION);
     }
@@ -48,6 +48,17 @@ public final class EntryEncoder {
               .setId(entry.life().id())
               .setFirstSession(entry.life().firstSession())
               .setEndsSessions(entry.life().endsSessions()));
+    }
+    if (entry.machine() != null) {
+      logged.setMachine(entry.machine().name()).setMachineVersion(entry.machine().version());
+    }
+    if (entry.code() != null) {
+      logged
+          .getJarPartBuilder()
+          .setDigest(entry.code().digest())
+          .setOffset(entry.code().offset())
+          .setContent(ByteString.copyFrom(entry.code().bytes()))
+          .setLast(entry.code().isLast());
     }
     Quote.in(entry).forEach(quote -> logged.addQuotes(quote(quote)));
     for (Fact fact : entry.facts()) {
@@ -122,9 +133,12 @@ public final class EntryEncoder {
           .getSetCodeBuilder()
           .setCode(invitation.secret())
           .setInvitationSeats(invitation.seats())
+          .setInvitationGroup(invitation.group())
           .setLifeMillis(invitation.lifeMillis());
     } else if (operation instanceof Operation.RevokeInvitation revoke) {
       logged.getSetCodeBuilder().setRevokedInvitation(revoke.id());
+    } else if (operation instanceof Operation.RosterOrder order) {
+      RosterEncoder.encode(order, logged);
     } else if (operation instanceof Operation.Setting || operation instanceof ArchiveNote) {
       ArchiveEncoder.encode(operation, logged);
     } else {

@@ -1,7 +1,10 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
@@ -12,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** Names the variants of storage formats 8 and 9 among the rows that it is shown. */
+/** Names the variants of storage formats 8 to 10 among the rows that it is shown. */
 public final class RowVariants {
   private final Set<String> names = new TreeSet<>();
 
@@ -20,15 +23,25 @@ public final class RowVariants {
     return names;
   }
 
-  /** Takes a change of the entry that has led to the state. A null value is a deletion. */
-  public void note(StateReader state, Table table, byte[] key, byte[] value) {
+  /** Takes the changes of the entry that has led to the state. */
+  public void note(StateReader state, Changes changes) {
+    changes.forEach((table, key, value) -> note(state, table, key, value));
+    if (Feature.RECEIPT_BLOCKS.isIn(state)) {
+      Format10Variants later = new Format10Variants(state, names);
+      changes.forEach(later::note);
+      later.noteState();
+    }
+  }
+
+  /** A null value is a deletion. */
+  private void note(StateReader state, Table table, byte[] key, byte[] value) {
     if (table == Table.QUOTES) {
       noteQuote(state, new RowDecoder(key).textToEnd(), value == null);
     } else if (value == null) {
       return;
     } else if (table == Table.CLOSINGS) {
       noteClosing(state, new RowDecoder(key), value);
-    } else if (table == Table.AUDIT) {
+    } else if (table == Table.AUDIT && MachineMark.in(state).equals(MachineMark.BUILT_IN)) {
       AuditBlocks.decode(AuditBlock.open(value)).forEach(this::noteEvent);
     } else if (table == Table.META && Arrays.equals(key, Keys.CLOSING)) {
       names.add("phase " + phaseIn(new RowDecoder(value)));
