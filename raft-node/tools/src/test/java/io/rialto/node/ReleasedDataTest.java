@@ -22,9 +22,12 @@ import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.chassis.StoredCode;
+import io.rialto.node.machine.chassis.Student;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.MachineLimits;
@@ -36,6 +39,7 @@ import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Moves;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
@@ -50,7 +54,13 @@ import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.GetRulesRequest;
+import io.rialto.proto.calls.ListTransfersRequest;
+import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferPage;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.NodeCertificates;
@@ -67,6 +77,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -351,6 +362,80 @@ class ReleasedDataTest {
       assertThat(hex(view.applied().hash())).startsWith("86a076bb537359da");
       assertThat(ask("locks.HoldsRequest", "lock: 'door' owner: 'ada'", locks, view))
           .isEqualTo("token: 1\nheld: true\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVoterOfFormat10KeepsItsClassAndItsMove(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("../0.5.0/voter.zip", work);
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+    Moves moves = alone(Identity.in(directory).orElseThrow()).moves();
+    moves.open(directory, Set.of());
+    assertThat(moves.home().map(Member::addresses)).contains("127.0.0.1:21504/127.0.0.1:21505");
+    assertThat(moves.addressOf("n1")).isEqualTo(moves.home());
+    assertThat(moves.recorded("n1").orElseThrow().getLogIndex()).isEqualTo(102);
+
+    assertHoldsClass(directory, "a0363d7b4663bbc9");
+  }
+
+  @Test
+  void aBackupOfFormat10KeepsItsClass() throws Exception {
+    Path folder = ReleasedData.unpack("../0.5.0/backup.zip", work.resolve("backup"));
+    Path data = work.resolve("data");
+
+    assertThat(
+            BackupMain.commandLine()
+                .execute("restore", folder.toString(), "--data", data.toString()))
+        .isZero();
+
+    assertHoldsClass(data.resolve("n1"), "04859cefa3963cd2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJarInFormat10KeepsItsFirstLogIndex(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("../0.5.0/bookstore.zip", work);
+    Plugged bookstore = Plugged.of(ReleasedData.storedJar(directory));
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), bookstore);
+        StateView view = node.machine().view()) {
+      assertThat(hex(view.applied().hash())).startsWith("2a165a9283204409");
+      assertThat(StoredCode.digestIn(view)).startsWith("48fcdb63d955");
+      assertThat(StoredCode.firstIndexIn(view)).hasValue(1);
+    }
+  }
+
+  private void assertHoldsClass(Path directory, String hash) throws Exception {
+    Membership membership = alone(Identity.in(directory).orElseThrow());
+    // As with --override-moves, because the port that the node has moved to may be in use.
+    membership.moves().open(directory, Set.of("n1"));
+    try (RaftNode node = start(directory, membership, TRADING);
+        StateView view = node.machine().view()) {
+      assertThat(hex(view.applied().hash())).startsWith(hash);
+      assertThat(Student.of(view, "s1"))
+          .extracting(Student::name, Student::number, Student::group)
+          .containsExactly("Student One", "001", "Group A");
+      assertThat(AccessReader.user(view, "s1").codeEndMillis()).isEqualTo(1_800_371_728_293L);
+      assertThat(ArchiveState.in(view).deletedUpTo()).isEqualTo(149);
+      assertThat(Retention.in(view).setting().periodMillis()).isEqualTo(60_000);
+      Queries queries = new Queries(view);
+      assertThat(queries.ask(GetRulesRequest.getDefaultInstance(), Rules.parser()))
+          .extracting(Rules::getPositionLimitPercent, Rules::getContestName)
+          .containsExactly(50, "Example Cup");
+      assertThat(queries.orders("carol", ""))
+          .extracting(Order::getId, Order::getFillPriceCents)
+          .containsExactly(tuple("120b1eg28e0-39-1", 19_84L));
+      ListTransfersRequest transfers = ListTransfersRequest.newBuilder().setUser("carol").build();
+      assertThat(queries.ask(transfers, TransferPage.parser()).getTransfersList())
+          .extracting(Transfer::getId, Transfer::getTakenBack)
+          .containsExactly(tuple("120b1eg28e0-32-1", true));
+      assertThat(AccountReader.summary(view, "carol").cashCents()).isEqualTo(9_960_32);
     }
   }
 

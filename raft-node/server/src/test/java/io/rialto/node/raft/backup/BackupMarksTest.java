@@ -3,6 +3,7 @@ package io.rialto.node.raft.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.ReleasedData;
 import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,15 @@ class BackupMarksTest {
     returned = open("returned");
     stayed.put(scheduled("host", "/b", 10, 0), 10, 0);
     returned.put(scheduled("host", "/b", 10, 0), 11, 0);
+  }
+
+  @Test
+  void theFileOfRelease050KeepsItsVersionsAndRemovals() throws IOException {
+    BackupMarks released = new BackupMarks(ReleasedData.file("../0.5.0/backup-marks.properties"));
+
+    assertThat(released.latest()).isEqualTo(scheduled("host", "/b", 20, 0).withVersion(21));
+    assertThat(released.known().removals()).contains(MarkRemoval.forgetting("/old", 15));
+    assertThat(released.lostIndex()).isEqualTo(5);
   }
 
   private BackupMarks open(String node) throws IOException {
