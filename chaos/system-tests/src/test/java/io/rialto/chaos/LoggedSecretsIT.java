@@ -132,10 +132,12 @@ class LoggedSecretsIT {
         secret(
             cli.ok("invitations", "create", "--seats=1")
                 .replaceFirst("(?s).*#join=(\\S+).*", "$1"));
-    post(
-        console.resolve("call/join"),
-        "",
-        Map.of("secret", invitation, "user", "alice", "password", PASSWORD));
+    JsonNode joined =
+        post(
+            console.resolve("call/join"),
+            "",
+            Map.of("secret", invitation, "user", "alice", "password", PASSWORD));
+    assertThat(joined.path("kind").asText()).as(joined.toString()).isEqualTo("done");
     URI api = console.resolve("api/v1/");
     String token =
         secret(
