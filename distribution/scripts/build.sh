@@ -96,7 +96,7 @@ build() {
       say "$stale: to be built, but $java_home has no bin/javac. Building needs a JDK, not only a Java runtime."
       exit $exit_no_java
     fi
-    say "$stale: building, which takes a minute or two the first time (log: .rialto/build.log)"
+    say "$stale: building, which takes a few minutes the first time (log: .rialto/build.log)"
     run_maven .rialto/built -Dmaven.test.skip=true -DskipPackages -pl distribution -am package
   fi
   unlock_build

@@ -24,7 +24,9 @@ async function settle<T extends { response: Response }>(send: (api: Client<paths
 }
 
 function warn(failure: unknown): undefined {
-  console.error(`retrying after ${failure}`);
+  // Only the cause of a failed fetch says why, such as a certificate that is not trusted.
+  const cause = failure instanceof Error && failure.cause ? ` (${failure.cause})` : "";
+  console.error(`retrying after ${failure}${cause}`);
 }
 
 const cents = (money: string) => BigInt(money.replace(".", ""));
@@ -84,14 +86,32 @@ async function place(terms: Omit<Schemas["NewOrder"], "clientId" | "symbol">): P
   return order;
 }
 
-/** Buys two shares and offers one for 1 % more. If the offer does not fill, sells that share at the market. */
+/** Waits while the order is open, as it is in a contest until the next price. Stops the bot if the order is rejected. */
+async function outcome(order: Schemas["Order"]): Promise<Schemas["Order"]> {
+  const path = { id: order.id };
+  while (order.status === "open" && !stop.signal.aborted) {
+    await sleep(1000);
+    const { data, error } = await settle((api, signal) => api.GET("/orders/{id}", { params: { path }, signal }));
+    if (!data) throw new Error(error?.message);
+    order = data.order;
+  }
+  if (order.status === "rejected") {
+    console.error(`stopping, because order ${order.id} was rejected: ${order.reason}`);
+    process.exitCode = 1;
+    stop.abort();
+  }
+  return order;
+}
+
+/** Buys a share and offers it for 1 % more. If the offer does not fill, sells the share at the market. */
 async function trade() {
-  const { fillPrice } = await place({ side: "buy", type: "market", shares: 2 });
-  const offer = fillPrice && (await place({ side: "sell", type: "limit", shares: 1, price: money((cents(fillPrice) * 101n) / 100n + 1n) }));
+  const { fillPrice } = await outcome(await place({ side: "buy", type: "market", shares: 1 }));
+  if (!fillPrice) return;
+  const offer = await place({ side: "sell", type: "limit", shares: 1, price: money((cents(fillPrice) * 101n) / 100n + 1n) });
   await sleep(200);
-  if (!offer) return;
   const { data } = await settle((api, signal) => api.DELETE("/orders/{id}", { params: { path: { id: offer.id } }, signal }));
-  if (data) await place({ side: "sell", type: "market", shares: 1 });
+  const { status } = await outcome(data?.order ?? offer);
+  if (status === "canceled") await outcome(await place({ side: "sell", type: "market", shares: 1 }));
 }
 
 const stop = new AbortController();

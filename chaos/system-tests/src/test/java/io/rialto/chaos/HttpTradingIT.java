@@ -246,6 +246,9 @@ class HttpTradingIT {
             "--cluster=" + checkout.path("cluster"),
             "--port=" + port,
             "--machine-keys=" + checkout.path("keys")));
+    // The bot sells what it buys, so this is the holding that its events must add up to.
+    String held = "{'clientId':'held','symbol':'ABC','side':'buy','type':'market','shares':3}";
+    expect(200, bob.post("/orders", held));
     String key = bob.post("/keys", "{'name':'bot','scope':'trade'}").at("/secret");
     ProcessBuilder node = logged("bot.log", List.of("node", example + "/target/js/bot.js"));
     node.environment().put("RIALTO_API_KEY", key);
@@ -281,7 +284,7 @@ class HttpTradingIT {
     }
     assertThat(botLines("retrying")).isNotEmpty();
     assertThat(bob.get("/orders?limit=1000").body().get("orders"))
-        .hasSize(botLines("sent").size() + 1);
+        .hasSize(botLines("sent").size() + 2);
     expect(200, bob.call("DELETE", "/keys/bot", ""));
     List<String> streamed =
         unbroken.get().stream().filter(line -> line.startsWith("data: {\"cursor")).toList();

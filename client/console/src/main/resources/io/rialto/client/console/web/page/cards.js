@@ -103,7 +103,7 @@ const card = ({ student, code, url, expiresAt }, hasNamesake) =>
     <p>Open <b>${url}</b> and choose “Use a login card”.</p>
     <p><span>Login</span> <code>${student.user}</code></p>
     <p><span>Code</span> <code>${code}</code></p>
-    <footer>The code works once, until ${EXPIRY.format(expiresAt)}. After that, log in with the name <b>${student.user}</b> and your own password.</footer>
+    <footer>The code works once, until ${EXPIRY.format(expiresAt)}. The next time, log in with the name <b>${student.user}</b> and your own password.</footer>
   </article>`;
 
 /** @param {Set<string>} sharedNames */
