@@ -123,7 +123,7 @@ public final class UpgradeCheck {
     return reading.getConfiguredDigest().equals(digest)
         ? Optional.empty()
         : Optional.of(
-            "was started with jar %s, the leader with %s"
+            "was started with jar %s, the leader with %s: restart every member with the same jar"
                 .formatted(
                     Code.abbreviated(reading.getConfiguredDigest()), Code.abbreviated(digest)));
   }
