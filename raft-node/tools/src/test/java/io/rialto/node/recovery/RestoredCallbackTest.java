@@ -59,7 +59,7 @@ class RestoredCallbackTest {
     Path recovered = directory.resolve("recovered/n1");
     run(new RecoverMain(), "--from", restored, "--at", lastIndex, "--to", recovered.getParent());
     assertCallsAcrossARestart(recovered, 2);
-    assertThat(run(new InspectMain(), recovered)).containsPattern("storage format\\W+9");
+    assertThat(run(new InspectMain(), recovered)).containsPattern("storage format\\W+10");
   }
 
   /** Returns the index of the last entry that was applied. */
