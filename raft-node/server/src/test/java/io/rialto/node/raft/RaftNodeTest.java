@@ -447,11 +447,11 @@ class RaftNodeTest {
 
   private static void assertInstalledSnapshot(InProcessCluster cluster, String id)
       throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.directoryOf(id).resolve("raft"))) {
-      assertThat(files)
-          .as("the engine leaves a digest beside each file that a leader sent")
-          .anyMatch(file -> file.getFileName().toString().equals("CURRENT.md5"));
-    }
+    // A walk would fail at the temporary folder of a snapshot that the node is taking.
+    Path group = Directories.inside(cluster.directoryOf(id).resolve("raft")).get(0);
+    assertThat(Directories.inside(group.resolve("sm")))
+        .as("the engine leaves a digest beside each file that a leader sent")
+        .anyMatch(snapshot -> Files.exists(snapshot.resolve("CURRENT.md5")));
   }
 
   private static void assertSameState(InProcessCluster cluster, String id) {
