@@ -1,9 +1,12 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,13 +32,19 @@ record ForeignDirectory(
     WholeNode member = voters.get(0);
     WholeNode stranger = cluster.stray(member.name, member.address, WholeNode.Role.LISTED);
     cluster.testbed.invariants.setForeign(stranger.id);
+    // Half of the pairs. Drawing it would change the histories of the fixed seeds.
+    boolean knowsItsAddress = member.name.compareTo(voters.get(1).name) < 0;
     fillFromTrial(
         stranger,
         voters.get(1).name,
+        knowsItsAddress,
         random.nextBoolean() ? member.durable().term() + TERMS_AHEAD : 0);
     DurableState before = stranger.durable();
 
-    trace.add(member + " is started on the directory of another cluster");
+    trace.add(
+        member
+            + " is started on the directory of another cluster"
+            + (knowsItsAddress ? ", which ran at other addresses" : ""));
     operator.putToSleep(member);
     List<String> options = new ArrayList<>(cluster.commandLine(stranger));
     if (random.nextBoolean()) {
@@ -45,7 +54,7 @@ record ForeignDirectory(
     trace.require(
         schedule.runUntil(
             ClusterSearch.RECOVERY_WAIT,
-            () -> stranger.raft().isPresent() && namesTheCause(stranger)),
+            () -> (knowsItsAddress || stranger.raft().isPresent()) && namesTheCause(stranger)),
         () -> stranger + " does not say that its data is of another cluster");
     // Nodes that hear a leader refuse every candidate anyway.
     cluster.leader().ifPresent(Host::stop);
@@ -69,9 +78,13 @@ record ForeignDirectory(
   }
 
   /**
+   * @param knowsItsAddress whether the directory keeps the trial's address, so that the node waits
+   *     as one that has moved. Otherwise it starts Ratis, as it does after a trial on the same
+   *     host.
    * @param termMin 0 leaves the trial in its first term
    */
-  private static void fillFromTrial(WholeNode stranger, String partner, long termMin)
+  private static void fillFromTrial(
+      WholeNode stranger, String partner, boolean knowsItsAddress, long termMin)
       throws IOException {
     try (Testbed testbed = new Testbed(0, true)) {
       WholeCluster trial =
@@ -87,7 +100,12 @@ record ForeignDirectory(
         }
         runBriefly(trial);
       }
-      stranger.disk.replaceWith(trial.nodes.get(0).disk.directory());
+      Path directory = trial.nodes.get(0).disk.directory();
+      if (!knowsItsAddress) {
+        Files.deleteIfExists(DataFile.ADDRESSES.in(directory));
+        Files.deleteIfExists(DataFile.HAS_ADDRESSES.in(directory));
+      }
+      stranger.disk.replaceWith(directory);
     }
   }
 
