@@ -137,7 +137,7 @@ class LoggedSecretsIT {
             console.resolve("call/join"),
             "",
             Map.of("secret", invitation, "user", "alice", "password", PASSWORD));
-    assertThat(joined.path("kind").asText()).as(joined.toString()).isEqualTo("done");
+    assertThat(joined.path("name").asText()).as(joined.toString()).isEqualTo("OK");
     URI api = console.resolve("api/v1/");
     String token =
         secret(
