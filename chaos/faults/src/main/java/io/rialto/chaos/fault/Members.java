@@ -48,8 +48,9 @@ final class Members {
           cluster.awaitReady(node);
         }
       } catch (ClusterException notReady) {
-        // Another fault may strike during the wait. MeantExits judges why a node has ended.
-        if (runs(cluster, node)) {
+        // Another fault may end the node during the wait, and may have restarted it by now.
+        // MeantExits judges why a node has ended.
+        if (!(notReady instanceof ClusterException.MemberEnded) && runs(cluster, node)) {
           throw notReady;
         }
       }

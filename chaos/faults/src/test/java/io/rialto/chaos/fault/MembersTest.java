@@ -8,6 +8,7 @@ import io.rialto.admin.cluster.ClusterException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class MembersTest {
@@ -17,18 +18,27 @@ class MembersTest {
 
   @Test
   void aNodeThatAnotherFaultKillsDuringTheWaitIsLeftToThatFault() throws Exception {
-    Members.awaitReadyWhereRunning(neverReady(true), NODES);
+    Members.awaitReadyWhereRunning(neverReady(true, ClusterException::new), NODES);
+
+    assertThat(awaited).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void aNodeThatAnotherFaultEndsAndRestartsDuringTheWaitIsLeftToThatFault() throws Exception {
+    Members.awaitReadyWhereRunning(neverReady(false, ClusterException.MemberEnded::new), NODES);
 
     assertThat(awaited).containsExactly("n1", "n2");
   }
 
   @Test
   void aNodeThatRunsMustBecomeReady() {
-    assertThatThrownBy(() -> Members.awaitReadyWhereRunning(neverReady(false), NODES))
+    assertThatThrownBy(
+            () -> Members.awaitReadyWhereRunning(neverReady(false, ClusterException::new), NODES))
         .hasMessage("n1 is not ready");
   }
 
-  private Cluster neverReady(boolean isKilledWhileAwaited) {
+  private Cluster neverReady(
+      boolean isKilledWhileAwaited, Function<String, ClusterException> failure) {
     return (Cluster)
         Proxy.newProxyInstance(
             Cluster.class.getClassLoader(),
@@ -39,7 +49,7 @@ class MembersTest {
                   case "isPaused" -> false;
                   default -> {
                     awaited.add(arguments[0]);
-                    throw new ClusterException(arguments[0] + " is not ready");
+                    throw failure.apply(arguments[0] + " is not ready");
                   }
                 });
   }

@@ -148,7 +148,7 @@ class ContainerClusterIT {
     cluster.launch(victim);
 
     assertThatThrownBy(() -> cluster.awaitReady(victim))
-        .isInstanceOf(ClusterException.class)
+        .isInstanceOf(ClusterException.MemberEnded.class)
         .hasMessageContaining("n2 ended while waiting");
     cluster.setEnvironment(victim, Map.of("A_WORD", "said"));
     cluster.launchBlank(victim);

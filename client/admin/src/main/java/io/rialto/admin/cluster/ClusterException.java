@@ -3,7 +3,7 @@ package io.rialto.admin.cluster;
 import java.io.IOException;
 
 /** What a cluster could not do; the message is for users and says what to do about it. */
-public final class ClusterException extends IOException {
+public sealed class ClusterException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
@@ -13,5 +13,15 @@ public final class ClusterException extends IOException {
 
   public ClusterException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** A member ended during a wait. It may have been started again since. */
+  public static final class MemberEnded extends ClusterException {
+
+    private static final long serialVersionUID = 1L;
+
+    public MemberEnded(String message) {
+      super(message);
+    }
   }
 }

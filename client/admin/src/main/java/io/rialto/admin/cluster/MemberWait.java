@@ -154,7 +154,7 @@ public final class MemberWait {
 
   private ClusterException ended(String member, String awaited) throws ClusterException {
     Path log = cluster.log(member).toAbsolutePath();
-    return new ClusterException(
+    return new ClusterException.MemberEnded(
         member
             + " ended while waiting for "
             + awaited
