@@ -32,11 +32,6 @@ public interface ReplicatedMachine {
    */
   CompletableFuture<EntryResult> submit(LogEntry entry, long term);
 
-  /** The same in the present term. */
-  default CompletableFuture<EntryResult> submit(LogEntry entry) {
-    return submit(entry, leadership().term());
-  }
-
   /** Which machine it is. */
   HostedMachine blueprint();
 

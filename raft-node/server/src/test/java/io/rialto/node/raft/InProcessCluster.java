@@ -156,7 +156,7 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   CompletableFuture<EntryResult> submit(LogEntry entry) {
-    return only().machine().submit(entry);
+    return PresentTerm.submit(only().machine(), entry);
   }
 
   /** What the node holds, once it has applied the entry. */
@@ -302,7 +302,7 @@ public final class InProcessCluster implements AutoCloseable {
                 .setNodeId(id)
                 .setLogIndex(index)
                 .setHash(ByteString.copyFrom(node.monitor().hashAt(index))));
-    return leader.machine().submit(reports.build()).get(20, SECONDS).index();
+    return PresentTerm.submit(leader.machine(), reports.build()).get(20, SECONDS).index();
   }
 
   public void stop(String id) {
@@ -371,7 +371,8 @@ public final class InProcessCluster implements AutoCloseable {
         .until(
             () -> {
               RaftNode leader = nodes.get(leader());
-              return leader.machine().submit(addition(leader, user, requestId)).get(20, SECONDS);
+              return PresentTerm.submit(leader.machine(), addition(leader, user, requestId))
+                  .get(20, SECONDS);
             },
             result -> result != null);
   }
@@ -415,7 +416,7 @@ public final class InProcessCluster implements AutoCloseable {
   public void tick() {
     for (RaftNode node : nodes.values()) {
       if (node.machine().leadership().leading()) {
-        node.machine().submit(entry(node).build());
+        PresentTerm.submit(node.machine(), entry(node).build());
       }
     }
   }

@@ -80,6 +80,10 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
     return blueprint;
   }
 
+  public CompletableFuture<EntryResult> submit(LogEntry entry) {
+    return PresentTerm.submit(this, entry);
+  }
+
   @Override
   public synchronized CompletableFuture<EntryResult> submit(LogEntry entry, long term) {
     beforeAppend.accept(entry);

@@ -263,7 +263,8 @@ class RaftNodeTest {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       RaftNode follower = cluster.node(cluster.follower());
 
-      assertThatThrownBy(() -> follower.machine().submit(LogEntry.getDefaultInstance()).get())
+      assertThatThrownBy(
+              () -> PresentTerm.submit(follower.machine(), LogEntry.getDefaultInstance()).get())
           .hasCauseInstanceOf(NotReplicatedException.class)
           .cause()
           .satisfies(e -> assertThat(((NotReplicatedException) e).mayStillApply()).isFalse());
@@ -407,7 +408,9 @@ class RaftNodeTest {
         closing.getLifeBuilder().setId(77).setFirstSession(1L << 40);
         closing.addOperationsBuilder().getCloseBuilder().setUser("root").setPassword("hash");
         long closed =
-            cluster.node(cluster.leader()).machine().submit(closing.build()).get().index();
+            PresentTerm.submit(cluster.node(cluster.leader()).machine(), closing.build())
+                .get()
+                .index();
         await()
             .atMost(InProcessCluster.PATIENCE)
             .until(() -> node.machine().lastLogIndex() >= closed);

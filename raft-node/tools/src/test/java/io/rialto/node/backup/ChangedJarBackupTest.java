@@ -12,6 +12,7 @@ import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.InProcessCluster;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
@@ -39,10 +40,8 @@ class ChangedJarBackupTest {
     Path data = directory.resolve("n1");
     Identity.claim(data, InProcessCluster.LONE_CLUSTER, "n1", true);
     try (InProcessCluster format5 = InProcessCluster.lone(data, RaftSettings.standard(), FIRST)) {
-      format5
-          .only()
-          .machine()
-          .submit(
+      PresentTerm.submit(
+              format5.only().machine(),
               LogEntry.newBuilder()
                   .setFormatVersion(2)
                   .setLife(ClusterLife.newBuilder().setId(7).setFirstSession(1L << 40))

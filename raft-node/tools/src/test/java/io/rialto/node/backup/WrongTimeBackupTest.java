@@ -10,6 +10,7 @@ import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Reply;
 import java.io.IOException;
@@ -41,10 +42,8 @@ class WrongTimeBackupTest {
           .atMost(PATIENCE)
           .until(() -> deposit(cluster).getLogTimeMillis() > before.getLogTimeMillis());
       backUp(cluster, folder, Duration.ZERO);
-      cluster
-          .node("n1")
-          .machine()
-          .submit(
+      PresentTerm.submit(
+              cluster.node("n1").machine(),
               LogEntry.newBuilder()
                   .setFormatVersion(4)
                   .setFormatRevision(Rows.REVISION)

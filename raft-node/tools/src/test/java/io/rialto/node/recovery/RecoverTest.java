@@ -28,6 +28,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.Plugged;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.store.Directories;
@@ -489,8 +490,7 @@ class RecoverTest {
       await().atMost(Duration.ofMinutes(1)).until(() -> node.machine().leadership().leading());
       assertThat(node.machine().withMachine(Chassis::applied).index()).isEqualTo(index);
       assertThat(
-              node.machine()
-                  .submit(LogEntry.newBuilder().setFormatVersion(2).build())
+              PresentTerm.submit(node.machine(), LogEntry.newBuilder().setFormatVersion(2).build())
                   .get()
                   .index())
           .isGreaterThan(index);

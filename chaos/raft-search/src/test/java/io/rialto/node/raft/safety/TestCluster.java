@@ -7,6 +7,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;
@@ -90,7 +91,8 @@ final class TestCluster implements AutoCloseable {
   CompletableFuture<EntryResult> deposit(TestNode node) {
     String user = USER + deposits++;
     RaftNode raft = node.raft();
-    return Testbed.async(() -> raft.machine().submit(InProcessCluster.addition(raft, user, user)))
+    return Testbed.async(
+            () -> PresentTerm.submit(raft.machine(), InProcessCluster.addition(raft, user, user)))
         .thenApply(
             result -> {
               acknowledged.add(user);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.InProcessCluster;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.StateView;
@@ -154,7 +155,7 @@ class ListenerTest {
     long before = leader.machine().lastLogIndex();
     cluster.hold(id);
     try {
-      leader.machine().submit(InProcessCluster.addition(leader, "alice", "held"));
+      PresentTerm.submit(leader.machine(), InProcessCluster.addition(leader, "alice", "held"));
       await()
           .atMost(InProcessCluster.PATIENCE)
           .until(() -> leader.machine().lastLogIndex() > before);
