@@ -106,6 +106,9 @@ class ComposeIT {
               () -> {
                 assertThat(client.quote("alice", "BRK.B").kind())
                     .isEqualTo(CommandResult.Kind.DONE);
+                // The panels by method show only typed calls, and one only those that fail.
+                assertThat(client.trading().portfolio("nobody").join().kind())
+                    .isEqualTo(CommandResult.Kind.REJECTED);
                 assertThat(query("rialto_simulator_hits_total > 0")).hasSize(1);
                 for (String panel : panels) {
                   JsonNode series =
