@@ -9,6 +9,7 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.raft.PresentTerm;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
@@ -30,10 +31,8 @@ class RewoundArchiveTest {
     try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
       cluster.start("n1");
       cluster.execute(TestNode.add("alice", 1));
-      cluster
-          .node("n1")
-          .machine()
-          .submit(
+      PresentTerm.submit(
+              cluster.node("n1").machine(),
               LogEntry.newBuilder()
                   .setFormatVersion(4)
                   .setFormatRevision(Rows.REVISION)
