@@ -105,7 +105,7 @@ final class RandomTrading {
   void beginSlowOrder(TradingScreen tab) {
     tab.fill("Buy", "Market", "SLOW" + newSymbols++, "Shares", "2");
     button(tab.ticket(), "Review").click();
-    assertThat(tab.ticket().locator(".outcome")).containsText("Sending");
+    assertThat(tab.ticket().locator(".outcome.waits")).containsText("the price of SLOW");
   }
 
   /** The other tab may switch the button off at any moment; a click on it then does nothing. */
