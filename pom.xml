@@ -44,45 +44,44 @@
   </modules>
 
   <properties>
+    <!-- Applications on Java 17 link the SDK and the state-machine API, and released clusters run on it. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <!-- The modules' version. machine-parent fixes it, because a state machine's project has a version of its own. -->
     <rialto.version>${project.version}</rialto.version>
     <ratis.version>3.3.0</ratis.version>
-    <byte-buddy.version>1.18.17</byte-buddy.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The newest published generator; its code runs on every newer run time. -->
-    <grpc.generator.version>1.83.0</grpc.generator.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
+    <grpc.version>1.86.0</grpc.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.61.10</aws.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The one that Micrometer is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <jna.version>5.19.1</jna.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
-    <jetty.version>12.1.15</jetty.version>
-    <lit-html.version>3.3.1</lit-html.version>
+    <jetty.version>12.1.16</jetty.version>
+    <lit-html.version>3.3.3</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <archunit.version>1.5.0</archunit.version>
-    <!-- The last one that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <archunit.version>1.5.1</archunit.version>
+    <!-- Only the profile lint uses it, on JDK 25. -->
+    <error-prone.version>2.54.0</error-prone.version>
     <!-- The last one that runs on JDK 17; see the profile for newer JDKs. -->
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- Set by the profile unknown-jdks. -->
@@ -280,7 +279,7 @@
         <artifactId>byte-buddy-agent</artifactId>
         <version>${byte-buddy.version}</version>
       </dependency>
-      <!-- Ratis: the Raft engine; 3.3.0 closes several log and snapshot holes of 3.2. -->
+      <!-- Ratis: the Raft engine. raft-node/ratis/README.md says how to upgrade it. -->
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-server</artifactId>
@@ -426,13 +425,13 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
       <!-- Gson, which gRPC and protobuf bring: one version, so that the SBOM lists what is shipped. -->
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <!-- Guava's annotations: one version, since the programs share a lib folder. -->
       <dependency>
@@ -465,11 +464,11 @@
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
-      <!-- Checks the HTTP API's answers against its OpenAPI file, in tests. -->
+      <!-- Checks the HTTP API's answers against its OpenAPI file, in tests. Version 3 needs Java 21. -->
       <dependency>
         <groupId>com.atlassian.oai</groupId>
         <artifactId>swagger-request-validator-core</artifactId>
-        <version>2.46.0</version>
+        <version>2.46.1</version>
       </dependency>
       <!-- Caffeine: the quote proxy's cache of quotes and a node's of past prices, each with single flight. -->
       <dependency>
@@ -581,7 +580,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
       <!-- Commons Compress: what an image is made of goes to the engine as a tar archive, which Testcontainers needs too;
            and workload files packed with gzip, also in several parts, which the JDK's own reader may cut short. -->
@@ -595,7 +594,7 @@
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
-        <version>1.64.0</version>
+        <version>1.66.1</version>
         <exclusions>
           <exclusion>
             <groupId>com.microsoft.playwright</groupId>
@@ -654,17 +653,18 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options</arg>
+              <!-- protoc's code falls through in switches, and Ratis' classes have annotations that it does not ship. -->
+              <arg>-Xlint:all,-processing,-serial,-options,-fallthrough,-classfile</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -674,13 +674,13 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <!-- Names the commit in a program's jar, without needing git itself. A module sets commit.package. -->
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.2.0</version>
+          <version>10.1.1</version>
           <executions>
             <execution>
               <goals>
@@ -705,7 +705,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -740,13 +740,18 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables>
               <!-- A test that lacks S3 credentials must not ask a metadata service for them. -->
@@ -778,7 +783,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${clusterTestProcesses}</forkCount>
             <environmentVariables>
@@ -818,7 +823,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <id>lib</id>
@@ -838,7 +843,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -862,14 +867,14 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.8</version>
+          <version>5.1.14</version>
           <configuration>
             <protoc>${protobuf.version}</protoc>
             <plugins>
               <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
-                <version>${grpc.generator.version}</version>
+                <version>${grpc.version}</version>
                 <options>@generated=omit</options>
               </plugin>
             </plugins>
@@ -893,7 +898,27 @@
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
       </plugin>
-      <!-- Not inherited: users' state machines descend from this pom. -->
+      <!-- These two are not inherited: users' state machines descend from this pom. -->
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>maven-version</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Rialto's build needs Maven 3.10 or newer. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <inherited>false</inherited>
@@ -1054,8 +1079,9 @@
                 <arg>10000</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- What becomes of futures is told to listeners, and addresses are numbers, not names. -->
-                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF</arg>
+                <!-- What becomes of futures is told to listeners, addresses are numbers, not names, and the sources use
+                     none of Error Prone's annotations. -->
+                <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -XepExcludedPaths:.*/target/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <path>
@@ -1081,16 +1107,16 @@
         <module>chaos/microbench</module>
       </modules>
     </profile>
-    <!-- The formatter works on the compiler's own classes: the one for JDK 17 does not run on 25. Of those that do, this
-         is the oldest, so that both write the same. Native code and Unsafe, which newer JDKs warn about, are allowed to
-         tests as they are to the programs. -->
+    <!-- The formatter works on the compiler's own classes: the one for JDK 17 does not run on 25. This one writes
+         the same, whereas 1.37 fails in Spotless and 2.0 breaks lines differently. Native code and Unsafe, which newer
+         JDKs warn about, are allowed to tests as they are to the programs. -->
     <profile>
       <id>newer-jdks</id>
       <activation>
         <jdk>[25,)</jdk>
       </activation>
       <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
+        <google-java-format.version>1.36.1</google-java-format.version>
         <argLine>${testJvm} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
       </properties>
     </profile>

@@ -15,9 +15,12 @@ runs() {
   return 1
 }
 
-# Whether the compiler that Maven will use is there and new enough.
-have_jdk() {
+# require NAME MAJOR COMMAND...: exits unless the command prints a version of at least MAJOR.
+require() {
   local major
-  major=$("${JAVA_HOME:+$JAVA_HOME/bin/}javac" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
-  [[ ${major:-0} -ge 17 ]]
+  major=$("${@:3}" 2>/dev/null | sed -nE '1s/^[a-z ]*([0-9]+).*/\1/p') || true
+  if ((${major:-0} < $2)); then
+    echo "ci: $1 $2 or newer is a prerequisite, and '${*:3}' reports ${major:-none}." >&2
+    exit 2
+  fi
 }

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { EventSourceParserStream } from "eventsource-parser/stream";
 import createClient, { type Client } from "openapi-fetch";
-import type { components, paths } from "./target/api.js";
+import type { components, paths } from "./target/api.ts";
 
 type Schemas = components["schemas"];
 

@@ -250,7 +250,7 @@ class HttpTradingIT {
     String held = "{'clientId':'held','symbol':'ABC','side':'buy','type':'market','shares':3}";
     expect(200, bob.post("/orders", held));
     String key = bob.post("/keys", "{'name':'bot','scope':'trade'}").at("/secret");
-    ProcessBuilder node = logged("bot.log", List.of("node", example + "/target/js/bot.js"));
+    ProcessBuilder node = logged("bot.log", List.of("node", example + "/bot.ts"));
     node.environment().put("RIALTO_API_KEY", key);
     node.environment().put("RIALTO_GATEWAYS", doomed.gateway() + "," + gateway.address());
     CompletableFuture<List<String>> unbroken = follow(key);

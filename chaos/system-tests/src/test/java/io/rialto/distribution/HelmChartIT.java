@@ -149,10 +149,11 @@ class HelmChartIT {
 
   @Test
   void aReleaseOfTheFirstChartUpgradesInPlace() throws IOException, InterruptedException {
-    String export = "git -C '%s' archive 7d54067:distribution/helm | tar -x";
+    String export =
+        "git -C '%s' archive 7d54067:distribution/helm | tar -x"
+            .formatted(Path.of("../..").toRealPath());
     assumeTrue(
-        kubernetes.run(export.formatted(Path.of("../..").toRealPath())).exitCode() == 0,
-        "the Git history does not reach back to 7d54067");
+        kubernetes.run(export).exitCode() == 0, "the Git history does not reach back to 7d54067");
     kubernetes.ok(
         "helm install rialto ./rialto -n old --create-namespace --set image=a,node.count=5");
     kubernetes.ok(

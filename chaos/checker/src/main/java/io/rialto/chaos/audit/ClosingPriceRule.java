@@ -208,7 +208,7 @@ final class ClosingPriceRule {
         break;
       }
     }
-    return candidates;
+    return List.copyOf(candidates);
   }
 
   /** Adds what the closing can choose if it sees exactly these quotes. */

@@ -70,7 +70,7 @@ record FieldCondition(String text, boolean isExpected, Predicate<Message> test) 
     if (field.hasPresence()) {
       conditions.add(equalTo(field, unset, false));
     }
-    return conditions;
+    return List.copyOf(conditions);
   }
 
   private static FieldCondition equalTo(FieldDescriptor field, Object value, boolean isExpected) {

@@ -115,7 +115,7 @@ final class QuorumLosses {
         return Set.of();
       }
     }
-    return causes;
+    return Set.copyOf(causes);
   }
 
   private static boolean linked(String one, String other, Set<Way> cuts) {

@@ -34,7 +34,7 @@ class AimedKillsIT {
   private TrialCluster cluster;
 
   /** A change of a node's files, seen by a new name in one of its folders. */
-  private enum Moment {
+  enum Moment {
     A_FILE_OF_ITS_LOG_BEGINS("raft", "current"),
     IT_TAKES_A_SNAPSHOT("raft", "sm"),
     A_SNAPSHOT_ARRIVES("raft", "tmp"),

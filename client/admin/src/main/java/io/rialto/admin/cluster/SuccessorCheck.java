@@ -68,7 +68,7 @@ final class SuccessorCheck {
         faults.add(id + link.map(SuccessorCheck::describe).orElse(" yet"));
       }
     }
-    return faults;
+    return List.copyOf(faults);
   }
 
   private static String describe(PeerLink link) {

@@ -49,7 +49,7 @@ record ClosingText(Rules rules, Map<String, Halt> halts, long nowMillis) {
         .map(this::advice)
         .forEach(lines::add);
     lines.addAll(offers(page.getPricesList().stream().filter(ClosingText::isAfterClose).toList()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   static boolean isAfterClose(ClosingPrice price) {

@@ -123,7 +123,7 @@ public final class ClusterVariables {
     if (isRemote && !tls.isEmpty() && !has(words, "--tls") && isTlsMeant(words)) {
       options.add("--tls=" + tls);
     }
-    return options;
+    return List.copyOf(options);
   }
 
   /** The two variables describe one cluster, so its CA is not used for other nodes. */

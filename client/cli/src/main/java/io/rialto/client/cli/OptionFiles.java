@@ -133,7 +133,7 @@ public final class OptionFiles {
     }
     for (int place = positionals.size() - 1; place >= 0 && spare > 0; place--) {
       if (holdsOptions(words[positionals.get(place)])) {
-        positionals.remove(place);
+        positionals.remove(/* index */ place);
         spare--;
       }
     }

@@ -112,7 +112,7 @@ final class ScenarioNode implements InMemoryServer, ServerInterceptor, AutoClose
 
   private ServerServiceDefinition withOwnHandlers(ServerServiceDefinition service) {
     Map<MethodDescriptor<?, ?>, ServerMethodDefinition<?, ?>> own = new HashMap<>();
-    List.of(
+    List.<ServerMethodDefinition<?, ?>>of(
             unary(AccessGrpc.getLogInMethod(), this::logIn),
             unary(TradingGrpc.getExecuteMethod(), this::execute),
             unary(

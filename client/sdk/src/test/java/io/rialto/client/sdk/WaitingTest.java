@@ -161,7 +161,7 @@ class WaitingTest {
   }
 
   /** A call that reads until its end. */
-  private interface Read {
+  interface Read {
     long through(RialtoClient client) throws IOException;
   }
 

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 
 /** A state machine's service, and the messages and enums of its .proto files. Immutable. */
 public final class Schema {
-  /** Only the class that protoc generates for a whole file calls this method. */
+  /**
+   * Only the class that protoc generates for a whole file calls this method. Since protoc 4.37, a
+   * class nested in it does.
+   */
   private static final String FILE_CLASS_MARK = "internalBuildGeneratedFileFrom";
 
   private final ServiceDescriptor service;
@@ -50,7 +53,9 @@ public final class Schema {
   /** Empty for a class that is not generated, or that no rule could load either. */
   private static Optional<FileDescriptor> fileOf(String name, ClassLoader classes) {
     try {
-      Method getter = classes.loadClass(name).getMethod("getDescriptor");
+      Class<?> marked = classes.loadClass(name);
+      Class<?> outer = marked.isMemberClass() ? marked.getEnclosingClass() : marked;
+      Method getter = outer.getMethod("getDescriptor");
       return Modifier.isStatic(getter.getModifiers())
               && getter.invoke(null) instanceof FileDescriptor file
           ? Optional.of(file)

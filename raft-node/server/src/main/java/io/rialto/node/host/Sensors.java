@@ -88,6 +88,6 @@ final class Sensors {
     } catch (IOException none) {
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -52,6 +52,6 @@ record LocalRepair(Path directory, Path group) {
     if (replacesState) {
       damaged.add(DataFile.LIVE.in(directory).resolve(group.getFileName()));
     }
-    return damaged;
+    return List.copyOf(damaged);
   }
 }

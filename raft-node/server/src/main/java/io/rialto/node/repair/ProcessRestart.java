@@ -8,6 +8,7 @@ import com.sun.jna.Pointer;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Reasons;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,7 +104,9 @@ public final class ProcessRestart implements Restart {
     if (Files.exists(linux)) {
       byte[] all = Files.readAllBytes(linux);
       return Splitter.on('\0')
-          .splitToList(new String(all, 0, all.length - 1, Native.getDefaultStringEncoding()));
+          .splitToList(
+              new String(
+                  all, 0, all.length - 1, Charset.forName(Native.getDefaultStringEncoding())));
     }
     String[] arguments =
         ProcessHandle.current()

@@ -93,7 +93,7 @@ public final class CheckpointVerifier {
       if (faults.isEmpty()) {
         requireManifest(checkpoint);
       }
-      return faults;
+      return List.copyOf(faults);
     } catch (StoreException | IOException e) {
       if (!Corruption.caused(e)) {
         throw e;

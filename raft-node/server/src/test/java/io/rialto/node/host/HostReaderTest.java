@@ -89,16 +89,7 @@ class HostReaderTest {
   /** As systemd does it: the limit may be that of a group above. */
   @Test
   void theTightestLimitOfTheSecondVersionCounts() throws IOException {
-    write("proc/self/cgroup", "0::/box.slice/node.service\n");
-    String groups = "sys/fs/cgroup/";
-    write(groups + "cgroup.controllers", "cpu memory\n");
-    write(groups + "box.slice/cpu.max", "50000 100000\n");
-    write(groups + "box.slice/cpu.stat", "usage_usec 7000000\nuser_usec 1\n");
-    write(groups + "box.slice/memory.max", "max\n");
-    write(groups + "box.slice/node.service/cpu.max", "150000 100000\n");
-    write(groups + "box.slice/node.service/memory.max", GIGABYTE + "\n");
-    write(groups + "box.slice/node.service/memory.current", "9000\n");
-    write(groups + "box.slice/node.service/memory.stat", "file 5000\ninactive_file 4000\n");
+    writeControlGroups();
 
     HostFigures figures = read();
 
@@ -139,16 +130,7 @@ class HostReaderTest {
 
   @Test
   void theSensorClosestToItsBoundTellsTheTemperature() throws IOException {
-    write("sys/class/hwmon/hwmon0/temp1_input", "62000\n");
-    write("sys/class/hwmon/hwmon0/temp1_crit", "100000\n");
-    write("sys/class/hwmon/hwmon1/temp1_input", "55850\n");
-    write("sys/class/hwmon/hwmon1/temp1_crit", "84850\n");
-    write("sys/class/hwmon/hwmon1/temp2_input", "-127000\n");
-    write("sys/class/thermal/thermal_zone0/temp", "40000\n");
-    write("sys/class/thermal/thermal_zone0/trip_point_0_type", "passive\n");
-    write("sys/class/thermal/thermal_zone0/trip_point_0_temp", "50000\n");
-    write("sys/class/thermal/thermal_zone0/trip_point_1_type", "critical\n");
-    write("sys/class/thermal/thermal_zone0/trip_point_1_temp", "110000\n");
+    writeSensors();
 
     assertThat(read().getTemperatureCelsius()).isEqualTo(55.85);
     assertThat(read().getTemperatureMaxCelsius()).isEqualTo(84.85);
@@ -160,8 +142,8 @@ class HostReaderTest {
   void filesThatAreCutOffOrMadeUpLeaveFiguresOut() throws IOException {
     long seed = Long.getLong("rialto.seed", System.nanoTime());
     Random random = new Random(seed);
-    theTightestLimitOfTheSecondVersionCounts();
-    theSensorClosestToItsBoundTellsTheTemperature();
+    writeControlGroups();
+    writeSensors();
     List<Path> files;
     try (Stream<Path> all = Files.walk(root)) {
       files = all.filter(Files::isRegularFile).toList();
@@ -194,5 +176,31 @@ class HostReaderTest {
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(1))
         .until(() -> reader.read().getProcessorMillis() >= before.getProcessorMillis() + 50);
+  }
+
+  private void writeControlGroups() throws IOException {
+    write("proc/self/cgroup", "0::/box.slice/node.service\n");
+    String groups = "sys/fs/cgroup/";
+    write(groups + "cgroup.controllers", "cpu memory\n");
+    write(groups + "box.slice/cpu.max", "50000 100000\n");
+    write(groups + "box.slice/cpu.stat", "usage_usec 7000000\nuser_usec 1\n");
+    write(groups + "box.slice/memory.max", "max\n");
+    write(groups + "box.slice/node.service/cpu.max", "150000 100000\n");
+    write(groups + "box.slice/node.service/memory.max", GIGABYTE + "\n");
+    write(groups + "box.slice/node.service/memory.current", "9000\n");
+    write(groups + "box.slice/node.service/memory.stat", "file 5000\ninactive_file 4000\n");
+  }
+
+  private void writeSensors() throws IOException {
+    write("sys/class/hwmon/hwmon0/temp1_input", "62000\n");
+    write("sys/class/hwmon/hwmon0/temp1_crit", "100000\n");
+    write("sys/class/hwmon/hwmon1/temp1_input", "55850\n");
+    write("sys/class/hwmon/hwmon1/temp1_crit", "84850\n");
+    write("sys/class/hwmon/hwmon1/temp2_input", "-127000\n");
+    write("sys/class/thermal/thermal_zone0/temp", "40000\n");
+    write("sys/class/thermal/thermal_zone0/trip_point_0_type", "passive\n");
+    write("sys/class/thermal/thermal_zone0/trip_point_0_temp", "50000\n");
+    write("sys/class/thermal/thermal_zone0/trip_point_1_type", "critical\n");
+    write("sys/class/thermal/thermal_zone0/trip_point_1_temp", "110000\n");
   }
 }

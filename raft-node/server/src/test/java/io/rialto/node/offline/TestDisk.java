@@ -85,7 +85,7 @@ public final class TestDisk implements AutoCloseable {
     Files.write(group.resolve("current/raft-meta.conf"), configuration.toByteArray());
     LogEntry.Builder first = tick();
     first.getLifeBuilder().setId(7).setFirstSession(ClusterLife.FIRST_SESSION_MIN);
-    if (machine != TRADING) {
+    if (!machine.equals(TRADING)) {
       first.setMachine(machine.mark().name()).setMachineVersion(machine.mark().version());
     }
     apply(first);

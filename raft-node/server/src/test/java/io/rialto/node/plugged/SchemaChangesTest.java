@@ -14,11 +14,13 @@ import com.google.protobuf.TimestampProto;
 import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Schema;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.proto.quotes.QuotesProto;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -170,18 +172,16 @@ class SchemaChangesTest {
     assertThat(SchemaChanges.between(edited(), without)).hasSize(101).endsWith("and 3 more");
   }
 
-  @Test
-  void aFileThatTheServiceDoesNotImportIsFoundInTheJar() throws IOException {
+  private static Code jarWith(Class<?>... generated) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(bytes);
-        InputStream generated = ShelfProto.class.getResourceAsStream("ShelfProto.class")) {
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       zip.putNextEntry(new ZipEntry("META-INF/services/" + Service.class.getName()));
       zip.write(Edition.Fixed.class.getName().getBytes(StandardCharsets.UTF_8));
-      zip.putNextEntry(new ZipEntry("io/rialto/node/plugged/ShelfProto.class"));
-      generated.transferTo(zip);
       zip.putNextEntry(new ZipEntry("Broken.class"));
       zip.write("internalBuildGeneratedFileFrom".getBytes(StandardCharsets.UTF_8));
-      for (Class<?> own : List.of(Edition.class, Edition.Fixed.class)) {
+      for (Class<?> own :
+          Stream.concat(Stream.of(Edition.class, Edition.Fixed.class), Stream.of(generated))
+              .toList()) {
         String file = own.getName().replace('.', '/') + ".class";
         zip.putNextEntry(new ZipEntry(file));
         try (InputStream code = own.getResourceAsStream("/" + file)) {
@@ -189,7 +189,18 @@ class SchemaChangesTest {
         }
       }
     }
-    Code with = new Code(bytes.toByteArray());
+    return new Code(bytes.toByteArray());
+  }
+
+  @Test
+  void aFileOfProtocBefore437IsFoundInTheJar() throws IOException {
+    assertThat(SchemaChanges.between(jarWith(QuotesProto.class), jarWith()))
+        .anyMatch(change -> change.startsWith("rialto.quotes.v1."));
+  }
+
+  @Test
+  void aFileThatTheServiceDoesNotImportIsFoundInTheJar() throws IOException {
+    Code with = jarWith(ShelfProto.class, ShelfProto.InternalDescriptors.class);
     Code without = Edition.jar(Edition.Fixed.class, 0);
 
     assertThat(SchemaChanges.between(without, with)).isEmpty();

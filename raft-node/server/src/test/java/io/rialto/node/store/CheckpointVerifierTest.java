@@ -108,7 +108,8 @@ class CheckpointVerifierTest {
       store.compact(new RowRange(Table.ACCOUNTS, new byte[0], new byte[] {2}));
       snapshot = snapshots.create(1, 3, store::checkpoint);
     }
-    return Collections.max(snapshot.files(), Comparator.comparing(file -> file.toFile().length()));
+    return Collections.max(
+        snapshot.files(), Comparator.comparingLong(file -> file.toFile().length()));
   }
 
   private boolean isReported() throws IOException {

@@ -58,6 +58,7 @@ class ScanResultsTest {
   }
 
   @Test
+  @SuppressWarnings("DistinctVarargsChecker") // Each call starts another reader.
   void scansBesideWritesMissNoRow() {
     long seed = Long.getLong("rialto.seed", System.nanoTime());
     Random random = new Random(seed);

@@ -83,7 +83,7 @@ final class NaiveSettlement {
         .standing()
         .filter(order -> order.lastMillis() < now)
         .sorted(
-            Comparator.comparing(StandingOrder::lastMillis)
+            Comparator.comparingLong(StandingOrder::lastMillis)
                 .thenComparing(order -> order.arming().place()));
   }
 

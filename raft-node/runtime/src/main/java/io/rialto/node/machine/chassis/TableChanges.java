@@ -70,6 +70,7 @@ final class TableChanges {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // UNCHANGED is a sentinel.
   byte[] get(byte[] key) {
     if (unsorted != null) {
       byte[] value = unsorted.getOrDefault(new Key(key), UNCHANGED);

@@ -8,6 +8,7 @@ import io.rialto.node.ops.OwnCluster;
 import io.rialto.node.ops.Reasons;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -155,9 +156,7 @@ final class PeerProbe implements AutoCloseable {
   private static String describe(RuntimeException failure) {
     return switch (Status.fromThrowable(failure).getCode()) {
       case DEADLINE_EXCEEDED ->
-          "no answer within "
-              + TimeUnit.MILLISECONDS.toSeconds(Limits.PEER_CHECK_MILLIS_MAX)
-              + " s";
+          "no answer within " + Duration.ofMillis(Limits.PEER_CHECK_MILLIS_MAX).toSeconds() + " s";
       case UNIMPLEMENTED -> "it is not a Raft port, and may be a client port";
       default -> {
         String reasons = Reasons.of(failure.getCause() == null ? failure : failure.getCause());
