@@ -50,7 +50,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <!-- The modules' version. machine-parent fixes it, because a state machine's project has a version of its own. -->
     <rialto.version>${project.version}</rialto.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
     <grpc.version>1.86.0</grpc.version>
     <netty.version>4.2.22.Final</netty.version>

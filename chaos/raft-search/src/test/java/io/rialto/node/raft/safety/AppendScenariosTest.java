@@ -241,4 +241,13 @@ class AppendScenariosTest extends Scenario {
     assertReached(RareState.TRUNCATION);
     assertThat(node.durable().holds(leader.at(5))).isTrue();
   }
+
+  @Test
+  void aNodeThatHasNoConfigurationYetRestartsWithOtherMembers() {
+    node.kill();
+
+    peers.startWith(4);
+
+    assertThat(voters()).isEqualTo(4);
+  }
 }

@@ -135,4 +135,18 @@ class DamageScenariosTest extends Scenario {
 
     assertThat(node.hasHalted()).isTrue();
   }
+
+  @Test
+  void anEmptyFileOfMembersCountsAsDamageOfTheLog() {
+    install(leader, 5);
+    replicate(leader, 6, 7);
+    node.damage(
+        "an empty raft-meta.conf",
+        () -> DurableFiles.write(node.group().resolve("current/raft-meta.conf"), ""));
+    node.expectHalt(ExitCode.LOG_DAMAGED);
+
+    peers.start();
+
+    assertThat(node.hasHalted()).isTrue();
+  }
 }

@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -37,6 +39,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProto
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.Status;
@@ -62,7 +65,12 @@ final class ScriptedPeers implements AutoCloseable {
   private final Server peers;
   private final AtomicInteger acknowledgements = new AtomicInteger();
   private volatile UnaryOperator<String> signer;
+  private volatile Lag lag;
+  private int configuredVoters = 3;
   private ManagedChannel channel;
+
+  /** Where the peers' logs end, and the first request that would add to one. */
+  private record Lag(long lastIndex, CompletableFuture<Message> firstRequest) {}
 
   ScriptedPeers(Testbed testbed, Duration electionTimeout) throws IOException {
     this.testbed = testbed;
@@ -80,7 +88,7 @@ final class ScriptedPeers implements AutoCloseable {
     node =
         new TestNode(
             testbed,
-            () -> new Membership(TestNode.CLUSTER, "n1", members.subList(0, 3)),
+            () -> new Membership(TestNode.CLUSTER, "n1", members.subList(0, configuredVoters)),
             electionTimeout);
     start();
   }
@@ -114,6 +122,12 @@ final class ScriptedPeers implements AutoCloseable {
         NettyChannelBuilder.forAddress(node.member.raft().host(), node.member.raft().port())
             .usePlaintext()
             .build();
+  }
+
+  /** Starts n1 as if {@code --members} named this many voters. */
+  void startWith(int voters) {
+    configuredVoters = voters;
+    start();
   }
 
   ScriptedLeader firstLeader() {
@@ -162,6 +176,15 @@ final class ScriptedPeers implements AutoCloseable {
   /** From now on the peers acknowledge the entries of n1, under the id that this gives them. */
   void acknowledgeAs(UnaryOperator<String> id) {
     signer = id;
+  }
+
+  /**
+   * From now on the peers' logs end at this index. Returns the first entries that n1 sends to
+   * follow it, or its first snapshot chunk. The peers leave both unanswered.
+   */
+  CompletableFuture<Message> lagAt(long lastIndex) {
+    lag = new Lag(lastIndex, new CompletableFuture<>());
+    return lag.firstRequest();
   }
 
   /** Of entries. */
@@ -243,22 +266,56 @@ final class ScriptedPeers implements AutoCloseable {
     @Override
     public StreamObserver<AppendEntriesRequestProto> appendEntries(
         StreamObserver<AppendEntriesReplyProto> replies) {
+      if (lag != null) {
+        return requests(append -> answerLagging(append, replies), replies);
+      }
       return signer == null
           ? super.appendEntries(replies)
-          : new StreamObserver<>() {
-            @Override
-            public void onNext(AppendEntriesRequestProto append) {
-              replies.onNext(acknowledgement(append));
-            }
+          : requests(append -> replies.onNext(acknowledgement(append)), replies);
+    }
 
-            @Override
-            public void onError(Throwable failure) {}
+    @Override
+    public StreamObserver<InstallSnapshotRequestProto> installSnapshot(
+        StreamObserver<InstallSnapshotReplyProto> replies) {
+      return lag == null
+          ? super.installSnapshot(replies)
+          : requests(lag.firstRequest()::complete, replies);
+    }
 
-            @Override
-            public void onCompleted() {
-              replies.onCompleted();
-            }
-          };
+    private static <Q> StreamObserver<Q> requests(Consumer<Q> handler, StreamObserver<?> replies) {
+      return new StreamObserver<>() {
+        @Override
+        public void onNext(Q request) {
+          handler.accept(request);
+        }
+
+        @Override
+        public void onError(Throwable failure) {}
+
+        @Override
+        public void onCompleted() {
+          replies.onCompleted();
+        }
+      };
+    }
+
+    private void answerLagging(
+        AppendEntriesRequestProto append, StreamObserver<AppendEntriesReplyProto> replies) {
+      if (append.getPreviousLog().getIndex() > lag.lastIndex()) {
+        AppendEntriesReplyProto.Builder refusal =
+            AppendEntriesReplyProto.newBuilder()
+                .setTerm(append.getLeaderTerm())
+                .setIsHearbeat(append.getEntriesCount() == 0)
+                .setResult(AppendEntriesReplyProto.AppendResult.INCONSISTENCY)
+                .setNextIndex(lag.lastIndex() + 1);
+        refusal
+            .getServerReplyBuilder()
+            .setCallId(append.getServerRequest().getCallId())
+            .setReplyId(append.getServerRequest().getReplyId());
+        replies.onNext(refusal.build());
+      } else if (append.getEntriesCount() > 0) {
+        lag.firstRequest().complete(append);
+      }
     }
 
     private AppendEntriesReplyProto acknowledgement(AppendEntriesRequestProto append) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +131,28 @@ class SnapshotScenariosTest extends Scenario {
     peers.start();
 
     assertThat(node.durable().snapshot()).isEqualTo(leader.at(31));
+  }
+
+  /** Ratis takes a follower to have a snapshot at index 0 until it has sent it one. */
+  @Test
+  void aLeaderThatHasPurgedOnlyEntry0SendsASnapshotToAFollowerThatEndsThere() {
+    replicate(leader, 0, 0);
+    ScriptedLeader successor = leader.successor(2, 0);
+    var unanchored = successor.append(1, 1).toBuilder().clearPreviousLog().build();
+    assertThat(peers.succeeds(peers.send(unanchored)))
+        .as("a follower accepts entry 1 without the previous one")
+        .isFalse();
+    peers.bringUpToDate(successor);
+    node.raft().storage().takeSnapshot().join();
+    trace.await("entry 0 is purged", () -> node.server().getRaftLog().getStartIndex() == 1);
+    CompletableFuture<Message> request = peers.lagAt(0);
+
+    assertThat(peers.succeeds(peers.send(successor.transferLeadership(2)))).isTrue();
+    peers.awaitVoteRequests();
+    peers.grantVotes();
+
+    trace.await("n1 sends what a follower lacks", request::isDone);
+    assertThat(request.join()).isInstanceOf(InstallSnapshotRequestProto.class);
   }
 
   @Test

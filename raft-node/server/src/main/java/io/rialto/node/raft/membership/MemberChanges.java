@@ -218,7 +218,7 @@ public final class MemberChanges {
 
   /**
    * In two changes. One alone would name the node as a former listener and as a new voter, and a
-   * leader that is elected meanwhile fails to make two senders for it (engine 3.3.0): so does each
+   * leader that is elected meanwhile fails to make two senders for it (engine 3.3.1): so does each
    * one after it, for good.
    */
   private CompletableFuture<Void> promote(long term, Member listener, RaftConfiguration now) {

@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 /**
  * Keeps a follower from committing an entry that it has not compared with the leader's.
  *
- * <p>Ratis 3.3.0 reads an append request without a previous entry as if entry 0 matched. A follower
+ * <p>Ratis 3.3.1 reads an append request without a previous entry as if entry 0 matched. A follower
  * that holds entry 0 of a deposed leader then commits it, and refuses the new leader's log for
  * ever.
  */

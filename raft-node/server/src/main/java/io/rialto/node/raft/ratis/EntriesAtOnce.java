@@ -20,7 +20,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
  *
  * <p>That thread serves all connections, so nothing on it may wait for other nodes, though it waits
  * for the log now and then. A candidate or a leader that hears of a new leader waits until its
- * election or its senders have ended (engine 3.3.0): on another thread, and while one does so,
+ * election or its senders have ended (engine 3.3.1): on another thread, and while one does so,
  * requests go to other threads too. Only who becomes a candidate in the very moment of a request
  * waits here, two seconds at most.
  */

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A newcomer's time without a vote: it answers candidates, and is none itself.
  *
- * <p>The engine (3.3.0) has no such role. Its follower ends when a leader is silent and it finds
+ * <p>The engine (3.3.1) has no such role. Its follower ends when a leader is silent and it finds
  * that it has no vote. Its listener, and a node that it is still bringing up, refuse candidates,
  * though these need the vote from the promotion's first entry on: a leader's death then would leave
  * nobody to be elected. So a newcomer is a follower whose elections are paused. A read replica

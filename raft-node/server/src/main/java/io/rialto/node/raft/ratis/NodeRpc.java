@@ -21,7 +21,7 @@ import org.apache.ratis.server.leader.LogAppender;
  * threads that send entries are woken for something to send.
  *
  * <p>A node that comes back with an empty directory answers INCONSISTENCY and asks for entry 0. The
- * engine (3.3.0) insists on what the node had acknowledged before, asks again from there, and
+ * engine (3.3.1) insists on what the node had acknowledged before, asks again from there, and
  * neither entries nor a snapshot ever are sent (RATIS-2523). Going back to what the follower asks
  * for is safe: it receives again, at worst, what it has.
  *

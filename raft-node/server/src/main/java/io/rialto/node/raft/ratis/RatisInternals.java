@@ -31,7 +31,7 @@ import org.apache.ratis.util.TimeoutExecutor;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * The fields and methods of Ratis 3.3.0 that its interfaces do not offer. With a version that lacks
+ * The fields and methods of Ratis 3.3.1 that its interfaces do not offer. With a version that lacks
  * one, no node starts, so every test of a cluster tells. Any thread.
  */
 final class RatisInternals {

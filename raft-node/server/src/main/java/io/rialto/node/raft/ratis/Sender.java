@@ -82,6 +82,21 @@ final class Sender extends GrpcLogAppender implements ReplyListener {
     return cleared;
   }
 
+  /**
+   * Ratis would send entries without naming the previous one, if it believes that the follower's
+   * snapshot ends there, and at first it believes in one at index 0. A follower without that
+   * snapshot answers with an error.
+   */
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    long nextIndex = getFollower().getNextIndex();
+    return super.shouldInstallSnapshot(hasSnapshot)
+        || (nextIndex > 0
+            && nextIndex == getRaftLog().getStartIndex()
+            && nextIndex < getRaftLog().getNextIndex()
+            && getPrevious(nextIndex) == null);
+  }
+
   private SnapshotInfo snapshotCovering(long index) {
     SnapshotInfo newest = getServer().getStateMachine().getLatestSnapshot();
     return newest != null && newest.getIndex() >= index ? newest : null;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>When a network is cut, a connection over it hangs: nothing tells its ends. TCP then sends
  * again in ever longer intervals, and when the network is healed, the connection may sleep on for
- * as long as the cut has lasted. The engine (3.3.0) neither asks its connections whether they live
+ * as long as the cut has lasted. The engine (3.3.1) neither asks its connections whether they live
  * nor leaves one that is silent; a new one works as soon as the network does.
  */
 public final class SilentPeers implements AutoCloseable {

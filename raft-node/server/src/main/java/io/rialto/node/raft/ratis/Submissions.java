@@ -48,7 +48,7 @@ public final class Submissions {
   }
 
   /**
-   * The engine (3.3.0) hands a request over to a thread of its own and waits for it to have
+   * The engine (3.3.1) hands a request over to a thread of its own and waits for it to have
    * appended the entry; its division appends on this thread, which costs two switches less.
    */
   private RaftClientAsynchronousProtocol log() throws IOException {

@@ -7,7 +7,7 @@ import org.apache.ratis.util.AwaitForSignal;
 
 /**
  * Lets one thread rest until it is signalled. A signal that comes before the rest ends it at once:
- * the engine's own (3.3.0) is lost then, and an entry would wait for the next event or heartbeat.
+ * the engine's own (3.3.1) is lost then, and an entry would wait for the next event or heartbeat.
  */
 final class WakeUp extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);

@@ -1,5 +1,5 @@
 /**
- * Everything that depends on internals of Ratis 3.3.0: reflection, implementation classes, its
+ * Everything that depends on internals of Ratis 3.3.1: reflection, implementation classes, its
  * shaded gRPC server, and its files on disk. {@code ArrowsTest} keeps these out of all other
  * packages, except for {@link io.rialto.node.raft.ratis.floor}, which has the vote floor.
  *
