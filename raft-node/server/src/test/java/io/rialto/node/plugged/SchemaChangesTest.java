@@ -200,7 +200,7 @@ class SchemaChangesTest {
 
   @Test
   void aFileThatTheServiceDoesNotImportIsFoundInTheJar() throws IOException {
-    Code with = jarWith(ShelfProto.class, ShelfProto.InternalDescriptors.class);
+    Code with = jarWith(ShelfProto.class.getNestMembers());
     Code without = Edition.jar(Edition.Fixed.class, 0);
 
     assertThat(SchemaChanges.between(without, with)).isEmpty();
