@@ -52,7 +52,8 @@
     <rialto.version>${project.version}</rialto.version>
     <ratis.version>3.3.1</ratis.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
-    <grpc.version>1.86.0</grpc.version>
+    <!-- 1.86 needs a newer Netty than the BOM of Spring Boot 4.0 allows: .ci/try-applications. -->
+    <grpc.version>1.85.1</grpc.version>
     <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.37.1</protobuf.version>
     <rocksdb.version>11.14.0</rocksdb.version>
