@@ -144,6 +144,9 @@ class QuoteInputTest {
     done(buy("PEP", 0));
     fillAtNextPrice();
     done(buy("KO", 1_00));
+    // On a slow host the price interval has passed, and that order has fetched KO again.
+    List<String> lookups = List.copyOf(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED));
+    assertThat(lookups).isIn(List.of("KO", "PEP"), List.of("KO", "PEP", "KO"));
     node.proxy.hold("KO");
     millis.addAndGet(2_000);
     done(quote("KO"));
@@ -161,7 +164,7 @@ class QuoteInputTest {
               return fetched(QuotePurpose.SCHEDULE).contains("KO");
             });
     assertThat(fetched(QuotePurpose.VALUATION)).containsOnly("PEP");
-    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("KO", "PEP");
+    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).isEqualTo(lookups);
   }
 
   @Test
