@@ -93,6 +93,7 @@
     <skipMutants>true</skipMutants>
     <!-- Tests that take long run in the profile of that name, and whenever a promise or a test is named. -->
     <excludedGroups>full</excludedGroups>
+    <skipTests>false</skipTests>
     <skipITs>false</skipITs>
     <skipSeparateITs>${skipITs}</skipSeparateITs>
     <!-- For each module. Two modules are built at a time (.mvn/maven.config), and most tests wait for something. -->
@@ -786,6 +787,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
+            <!-- By itself, Failsafe ignores -DskipTests. -->
+            <skipTests>${skipTests}</skipTests>
             <forkCount>${clusterTestProcesses}</forkCount>
             <environmentVariables>
               <!-- For .ci/object-stores: no test uses a developer's own credentials, or asks a metadata service. -->
