@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /** Puts one log entry together, within the bounds of entries. Used by the sequencer's thread. */
 public final class EntryBuilder {
   private static final int TENTH_FORM_VERSION = 7;
+  private static final int ELEVENTH_FORM_VERSION = 8;
 
   /** More than any checked command takes: a call, 64 + 255 + 64 characters, numbers and tags. */
   static final int OPERATION_BYTES_MAX = ShapeLimits.LARGE_CALL_BYTES_MAX + 1_024;
@@ -62,6 +63,7 @@ public final class EntryBuilder {
     entry.setFormatVersion(
         switch (rowForm) {
           case 10 -> TENTH_FORM_VERSION;
+          case 11 -> ELEVENTH_FORM_VERSION;
           default -> throw new IllegalArgumentException("storage format " + rowForm);
         });
   }

@@ -58,13 +58,13 @@ class DevelopmentFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"11", "ten", "-1", "99999999999"})
+  @ValueSource(strings = {"12", "ten", "-1", "99999999999"})
   void anUnknownFormatIsRefused(String value) {
     select(value);
 
     assertThatIllegalArgumentException()
         .isThrownBy(TargetFormat::warning)
-        .withMessageContainingAll("RIALTO_DEVELOPMENT_FORMAT", value, "up to 10");
+        .withMessageContainingAll("RIALTO_DEVELOPMENT_FORMAT", value, "up to 11");
   }
 
   private static void select(String value) {

@@ -54,12 +54,12 @@ class NewerFormatsTest {
   void rowsOfANewerFormatAreRefused() throws IOException {
     LiveDirectory live = new LiveDirectory(find("LIVE").getParent());
     try (StateStore store = StateStore.open(live.current(), StoreOptions.standard())) {
-      byte[] newer = new RowEncoder().number(11).toBytes();
+      byte[] newer = new RowEncoder().number(12).toBytes();
       store.write(writer -> writer.write(Table.META, FORMAT_KEY, newer));
     }
     assertRefused(
-        "STORE the state cannot be opened: found storage format 11,"
-            + " and the newest that this version supports is 10");
+        "STORE the state cannot be opened: found storage format 12,"
+            + " and the newest that this version supports is 11");
   }
 
   @Test

@@ -29,7 +29,7 @@ public final class Chassis {
    * The highest storage format that this build runs. While it is above {@link #NEWEST_FORM}, it may
    * still change, and a cluster gets it only on request. In a release, the two are equal.
    */
-  public static final int DEVELOPMENT_FORM = 10;
+  public static final int DEVELOPMENT_FORM = 11;
 
   /**
    * The oldest storage format in which a node serves. Older ones are only replayed, and a leader

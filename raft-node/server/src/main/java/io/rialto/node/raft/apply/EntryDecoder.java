@@ -20,8 +20,8 @@ import java.util.List;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
-  /** Since storage format 10; entries of earlier versions mean the same in it. */
-  private static final int NEWEST_VERSION = 7;
+  /** Since storage format 11; entries of earlier versions mean the same in it. */
+  private static final int NEWEST_VERSION = 8;
 
   /** That of storage format 7. */
   private static final int VERSION_WITH_REVISION = 4;

@@ -121,11 +121,11 @@ class EntryDecoderTest {
 
   @Test
   void anEntryOfAnotherFormatIsNeverGuessedAt() {
-    LogEntry future = entry().setFormatVersion(8).build();
+    LogEntry future = entry().setFormatVersion(9).build();
     LogEntry unknown = entry().addOperations(LoggedOperation.getDefaultInstance()).build();
 
     assertThatThrownBy(() -> new EntryDecoder(HostedTrading.forThisHeap()).decode(1, 1, future))
-        .hasMessageContaining("version 8");
+        .hasMessageContaining("version 9");
     assertThatThrownBy(
             () ->
                 new EntryDecoder(HostedTrading.forThisHeap())

@@ -179,12 +179,12 @@ class ReplicaTest {
   void rowsOfAnUnknownFormAreRefused() {
     TradingFloor floor = new TradingFloor();
     floor.add("alice", 1);
-    byte[] foreign = new RowEncoder().number(11).toBytes();
+    byte[] foreign = new RowEncoder().number(12).toBytes();
     floor.state.write(writer -> writer.write(Table.META, Keys.FORMAT, foreign));
     assertThatThrownBy(floor::restart)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(
-            "found storage format 11, and the newest that this version supports is "
+            "found storage format 12, and the newest that this version supports is "
                 + Chassis.DEVELOPMENT_FORM);
   }
 
