@@ -168,22 +168,6 @@ tests:
           - labels: '{alertname="RialtoCertificateEnds"}'
             value: 1
 
-  - name: authentication without TLS is reported at once
-    interval: 1m
-    input_series:
-      - series: rialto_authentication_without_tls{job="rialto", instance="n1"}
-        values: 0 1
-      - series: rialto_authentication_without_tls{job="rialto", instance="n2"}
-        values: 0 0
-    alert_rule_test:
-      - alertname: RialtoAuthenticationWithoutTls
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: {severity: critical, job: rialto, instance: n1}
-            exp_annotations:
-              summary: n1 accepts passwords and tokens without TLS
-              runbook: docs/operating/metrics.md#alerts
-
   - name: refused certificate files are reported, but not while they are being copied
     interval: 1m
     input_series:

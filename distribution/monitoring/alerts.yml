@@ -222,14 +222,6 @@ groups:
           summary: "{{ $labels.job }} refused {{ $value | humanize }} logins in 10 minutes"
           runbook: docs/operating/metrics.md#alerts
 
-      - alert: RialtoAuthenticationWithoutTls
-        expr: rialto_authentication_without_tls == 1
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.instance }} accepts passwords and tokens without TLS"
-          runbook: docs/operating/metrics.md#alerts
-
       - alert: RialtoCertificateRefused
         expr: rialto_certificate_reload_failed == 1
         for: 5m

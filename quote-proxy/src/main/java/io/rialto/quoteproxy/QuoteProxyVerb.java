@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import io.rialto.net.OpenOption;
 import io.rialto.quoteproxy.legacy.HedgeOptions;
 import io.rialto.quoteproxy.legacy.SourceOptions;
 import io.rialto.quoteproxy.proxy.Policy;
@@ -130,6 +131,8 @@ final class QuoteProxyVerb implements Callable<Integer> {
               + " nodes can connect.")
   private Path tls;
 
+  @Mixin private OpenOption open;
+
   @Option(
       names = "--peer-hosts",
       split = ",",
@@ -156,6 +159,9 @@ final class QuoteProxyVerb implements Callable<Integer> {
   public Integer call() throws Exception {
     if (tls == null && !peerHosts.isEmpty()) {
       throw new IllegalArgumentException("--peer-hosts needs --tls");
+    }
+    if (tls == null && !listen.resolveToListen().getAddress().isLoopbackAddress()) {
+      open.requireForPlainText("--listen: " + listen);
     }
     Prices prices = priceOptions.prices(data, System.getenv());
     int perSecond =

@@ -54,6 +54,8 @@ class CommandLineTest {
         "quote-proxy --data d --source 127.0.0.1:7300       | cannot be its own source",
         "quote-proxy --data d --policy hedged --connections 1 | at least 2 connections",
         "quote-proxy --data d --peer-hosts n1               | --peer-hosts needs --tls",
+        "quote-proxy --data d --check --listen 0.0.0.0:7300 | 0.0.0.0:7300 is beyond loopback",
+        "quote-proxy --data d --check --listen [::]:7300    | --open or RIALTO_OPEN=true",
         "quote-simulator --delay-scale -1                   | the delay scale: -1.0",
         "quote-simulator --delay-scale NaN                  | the delay scale: NaN",
         "quote-simulator --fault-rate 1.1                   | the fault rate: 1.1",
@@ -65,6 +67,12 @@ class CommandLineTest {
   void wrongUsageIsExitCodeTwoAndSaysWhy(String arguments, String why) {
     assertThat(run(arguments.split(" "))).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(complained.toString()).contains(why);
+  }
+
+  @Test
+  void withOpenAProxyMayListenBeyondLoopbackWithoutTls() {
+    assertThat(run("quote-proxy", "--data=d", "--check", "--listen=0.0.0.0:7300", "--open"))
+        .isZero();
   }
 
   @Test

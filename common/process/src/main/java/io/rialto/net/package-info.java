@@ -1,2 +1,2 @@
-/** Network settings that all servers share. Imports nothing but the JDK. */
+/** Network settings that all servers share. Imports nothing but the JDK and picocli. */
 package io.rialto.net;

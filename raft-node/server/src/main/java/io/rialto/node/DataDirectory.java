@@ -66,6 +66,7 @@ record DataDirectory(
         JoinAddress.requireCertified("--move-to", membership.self(), transport);
       }
       StartChecks.requireFreePorts(membership, options);
+      StartChecks.requireProtected(membership, options);
 
       PrivateFiles.createDirectory(path);
       DiskGuard.requireRoom(options.diskThresholds(), DiskGuard.Disk.of(path));

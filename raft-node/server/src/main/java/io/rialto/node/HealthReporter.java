@@ -4,7 +4,6 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.rialto.metrics.Metrics;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.metrics.NodeMetrics;
-import io.rialto.node.metrics.PlaintextAlarm;
 import io.rialto.node.metrics.ScrubMetrics;
 import io.rialto.node.ops.Health;
 import io.rialto.node.raft.RaftNode;
@@ -24,7 +23,6 @@ final class HealthReporter {
   private final Ingress ingress;
   private final DataDirectory directory;
   private final Supplier<Health> health;
-  private final PlaintextAlarm plaintext;
   private final AtomicBoolean wasReady = new AtomicBoolean();
 
   HealthReporter(RaftNode raft, Ingress ingress, DataDirectory directory, Supplier<Health> health) {
@@ -33,14 +31,13 @@ final class HealthReporter {
     this.directory = directory;
     this.health = health;
     report(false);
-    plaintext = new PlaintextAlarm(directory.transport().isPrivate(), raft.machine()::briefView);
   }
 
   /** From now on, the HTTP port reports on the node's parts, also while they start and stop. */
   void serve(HealthPort port, Scrubber scrubber) {
     Metrics metrics =
         NodeMetrics.of(raft, ingress, directory.transport(), directory.path(), health);
-    port.answerFrom(health, metrics.with(plaintext).with(new ScrubMetrics(scrubber)));
+    port.answerFrom(health, metrics.with(new ScrubMetrics(scrubber)));
   }
 
   /** From now on, gRPC's health service follows the node's readiness. */
@@ -53,7 +50,6 @@ final class HealthReporter {
               if (isReady) {
                 logFirstReadiness();
               }
-              plaintext.check();
             });
   }
 

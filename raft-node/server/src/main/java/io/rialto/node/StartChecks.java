@@ -179,6 +179,10 @@ final class StartChecks {
     }
   }
 
+  static void requireProtected(Membership membership, NodeOptions options) {
+    options.requireProtected(membership.listening(), sourceOfAddresses(membership, options));
+  }
+
   static void requireFreePorts(Membership membership, NodeOptions options) throws AddressException {
     String source = sourceOfAddresses(membership, options);
     membership.listening().raft().requireFree(source);

@@ -13,6 +13,7 @@ import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.net.OpenOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -296,6 +297,7 @@ public final class ContainerCluster implements Cluster {
   private List<String> environment(String member) {
     Map<String, String> variables = new TreeMap<>();
     variables.put("RIALTO_JVM_OPTIONS", String.join(" ", JavaRuntime.flags(runtime(member))));
+    variables.put(OpenOption.VARIABLE, "true");
     variables.putAll(environments.getOrDefault(member, Map.of()));
     return variables.entrySet().stream()
         .map(variable -> variable.getKey() + "=" + variable.getValue())

@@ -6,7 +6,9 @@ import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.net.OpenOption;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -55,10 +57,13 @@ public final class NamespaceSite implements NetworkSite {
   /** Not "ip netns exec": that would hide the control groups, by which Java knows its memory. */
   @Override
   public List<String> commandPrefix(String member) {
-    return isNode(member)
-        ? List.of(
-            "nsenter", "--net=" + NAMESPACES + network.layout().nodes().get(member).namespace())
-        : List.of();
+    // The variable, since a run may start an earlier release, which lacks --open.
+    List<String> prefix = new ArrayList<>(List.of("env", OpenOption.VARIABLE + "=true"));
+    if (isNode(member)) {
+      prefix.add("nsenter");
+      prefix.add("--net=" + NAMESPACES + network.layout().nodes().get(member).namespace());
+    }
+    return prefix;
   }
 
   @Override

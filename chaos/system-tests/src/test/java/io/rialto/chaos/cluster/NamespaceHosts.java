@@ -100,7 +100,7 @@ final class NamespaceHosts implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JavaRuntime.flags(Optional.of(NodeRuntime.ofMinutes(List.of()))));
     command.addAll(List.of("-jar", programs.installation().jar("raft-node").toString(), "node"));
-    command.addAll(List.of("--data", folder.resolve(name).toString()));
+    command.addAll(List.of("--open", "--data", folder.resolve(name).toString()));
     command.addAll(options);
     command.addAll(List.of(more));
     starts.put(name, new Start(host, command));

@@ -30,8 +30,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The gRPC server: its threads and limits, and the policy that every call passes first. */
 public final class PublicPort {
@@ -40,8 +38,6 @@ public final class PublicPort {
 
   /** Threads for questions and orders to the node as such, which may wait for the machine. */
   private static final int CLUSTER_CALL_THREADS = 2;
-
-  private static final Logger LOG = LoggerFactory.getLogger(PublicPort.class);
 
   /** Held, because the JDK forgets a logger's filter with the logger. */
   private static final java.util.logging.Logger TRANSPORT_LOG =
@@ -135,9 +131,6 @@ public final class PublicPort {
   /** Returns the port that was bound. */
   int start(ScheduledExecutorService timer) throws IOException {
     timer.scheduleWithFixedDelay(unsent::dropStalled, 1, 1, TimeUnit.SECONDS);
-    if (options.transport().certificates().isEmpty()) {
-      LOG.warn("this node runs without TLS: expose its ports to trusted networks only");
-    }
     return server.start().getPort();
   }
 

@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import io.rialto.net.OpenOption;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.shape.NodeIds;
 import io.rialto.proto.shape.SavedText;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command line of one node. */
@@ -186,6 +188,8 @@ public final class NodeOptions {
           "Enable TLS on all connections with the certificates in DIR (see ./rialto certs)."
               + " Nodes authenticate each other with mTLS. The --health port stays plain HTTP.")
   private Path tls;
+
+  @Mixin private final OpenOption open = new OpenOption();
 
   @Option(
       names = "--peer-hosts",
@@ -455,6 +459,21 @@ public final class NodeOptions {
         ? Transport.plainText(isOnThisMachine())
         : Transport.secured(
             NodeCertificates.of(new TlsFolder(tls), peerHosts).watched(LOG::warn, ownHosts()));
+  }
+
+  /**
+   * Throws {@link IllegalArgumentException} if the node would serve other hosts in plain text
+   * without {@code --open}.
+   *
+   * @param listening the addresses that it binds, which a move may have changed
+   * @param source where they come from
+   */
+  public void requireProtected(Member listening, String source) {
+    if (tls == null) {
+      Stream.of(listening.raft(), listening.service())
+          .filter(bound -> !bound.isLoopback())
+          .forEach(bound -> open.requireForPlainText(source + ": " + bound));
+    }
   }
 
   /** Empty for a node that joins, whose addresses are found out later. */
