@@ -51,11 +51,13 @@ def start_node() -> Iterator[StartNode]:
 
 @pytest.fixture
 def connect(start_node: StartNode) -> Iterator[Connect]:
-    """Makes a client of some nodes; closed before they stop."""
+    """Makes a client of some nodes; aborted before they stop."""
     with ExitStack() as opened:
 
         def connect_to(*nodes: ScriptedNode, deadline_seconds: float = 20, **options: Any) -> Client:
             endpoints = [node.endpoint for node in nodes]
-            return opened.enter_context(Client(endpoints, deadline_seconds=deadline_seconds, **options))
+            client = Client(endpoints, deadline_seconds=deadline_seconds, **options)
+            opened.callback(client.abort)
+            return client
 
         yield connect_to

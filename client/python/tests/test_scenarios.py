@@ -171,29 +171,29 @@ def slow_steps(stage: Stage) -> str:
 
 
 @scenario
-def close_in_flight(stage: Stage) -> str:
+def abort_in_flight(stage: Stage) -> str:
     client = stage.connect()
-    stage.node.keep_silent(stage.call, lambda _: client.close())
+    stage.node.keep_silent(stage.call, lambda _: client.abort())
     return stage.make(client)
 
 
 @scenario
-def close_in_callback(stage: Stage) -> str:
+def abort_in_callback(stage: Stage) -> str:
     client = stage.connect()
-    stage.node.keep_silent(stage.call, stage.signaller(client.close))
+    stage.node.keep_silent(stage.call, stage.signaller(client.abort))
     return stage.make(client)
 
 
 @scenario
-def close_between_steps(stage: Stage) -> str:
+def abort_between_steps(stage: Stage) -> str:
     client = stage.connect()
     stand = Connection.stand
 
-    def stand_and_close(connection: Connection, seconds: float) -> None:
+    def stand_and_abort(connection: Connection, seconds: float) -> None:
         stand(connection, seconds)
-        client.close()
+        client.abort()
 
-    stage.monkeypatch.setattr(Connection, "stand", stand_and_close)
+    stage.monkeypatch.setattr(Connection, "stand", stand_and_abort)
     return stage.make(client)
 
 

@@ -33,14 +33,14 @@ def test_ever_more_calls_go_while_none_is_refused(monkeypatch: pytest.MonkeyPatc
             assert not in_flight.enter_context(limit.turn("", 0, time.monotonic() + 0.001))
 
 
-def test_closing_ends_the_calls_that_wait_for_a_limit(start_node: StartNode, connect: Connect) -> None:
+def test_aborting_ends_the_calls_that_wait_for_a_limit(start_node: StartNode, connect: Connect) -> None:
     with ThreadPoolExecutor() as threads, connect(start_node(), deadline_seconds=math.inf) as client:
         limit = client._calls.commands_limit
         limit.heard("", over_limit(60_000))
         calls = [threads.submit(client.trading.deposit, "alice", 1, client_id="a") for _ in range(3)]
         while sum(map(len, list(limit._waiting.values()))) < len(calls) and not any(each.done() for each in calls):
             time.sleep(0.001)
-        client.close()
+        client.abort()
         for each in calls:
             with pytest.raises(RetryError, match="the client is closed"):
                 each.result(timeout=20)

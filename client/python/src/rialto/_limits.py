@@ -71,6 +71,10 @@ SIGNAL_SECONDS = 0.2
 """How often the main thread looks for a signal that another thread has received, while it waits for a node."""
 END_SESSION_SECONDS = 1.0
 """How long a client that closes tries to end its session."""
+OVERDUE_SECONDS_MAX = 1.0
+"""How long after the deadline a client that closes waits for a command whose thread stands still."""
+CLOSE_POLL_SECONDS = 0.01
+"""How often a client that closes looks whether its commands have ended."""
 DEADLINE_SECONDS_MAX = 100 * 365 * 86_400.0
 """What "for ever" comes to: clocks and locks take it."""
 RANKING_PAGE_MAX = 1_000

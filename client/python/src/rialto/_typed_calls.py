@@ -8,10 +8,10 @@ from collections.abc import Callable
 from typing import Any
 
 from ._contract import trading_pb2 as trading
+from ._gate import Gate
 from ._methods import EXECUTE, POLL, QUERY, Method
-from ._process import OwningProcess
 from ._retries import Calls
-from ._seen_log import SeenLog
+from ._seen_log import Question, SeenLog
 from ._unknown_requests import RetryWindow, UnknownRequests
 from .codes import Consistency, ResultCode
 from .errors import RetryError, RialtoError, UnknownCallOutcomeError
@@ -20,19 +20,22 @@ from .errors import RetryError, RialtoError, UnknownCallOutcomeError
 class TypedCalls:
     """Returns final replies, rejections included, and raises if there is none by the deadline. Thread-safe."""
 
-    def __init__(self, calls: Calls, seen_log: SeenLog, deadline_seconds: float, process: OwningProcess) -> None:
+    def __init__(self, calls: Calls, seen_log: SeenLog, deadline_seconds: float, gate: Gate) -> None:
         self.closing = calls.closing
         self.deadline_seconds = deadline_seconds
         self._calls = calls
         self._seen_log = seen_log
-        self._process = process
+        self._gate = gate
         self._clock_offset_millis = 0
         self._unknown = UnknownRequests()
 
     def command(self, user: str, request: Any, request_id: str = "", *, shows_id: bool = False) -> trading.Reply:
         """Without a request id, the request must be idempotent by itself. With `shows_id`, the caller's user settles an
         unknown outcome by passing the id again."""
-        self._process.require()
+        with self._gate.call():
+            return self._command(user, request, request_id, shows_id)
+
+    def _command(self, user: str, request: Any, request_id: str, shows_id: bool) -> trading.Reply:
         command = trading.Command(user=user, call=_call_of(request))
         shown_id = request_id if shows_id else ""
         earlier = self._unknown.window_of(shown_id, command)
@@ -50,7 +53,8 @@ class TypedCalls:
         deadline = time.monotonic() + min(self.deadline_seconds, window.seconds_left())
         method = EXECUTE.reading(self._correct_clock)
         try:
-            ending = self._calls.call(method, attempt, deadline, is_uncertain=earlier is not None)
+            with self._gate.command():
+                ending = self._calls.call(method, attempt, deadline, is_uncertain=earlier is not None)
         except BaseException as error:
             # A signal handler can raise anywhere.
             if not isinstance(error, RialtoError):
@@ -72,14 +76,15 @@ class TypedCalls:
         """A linearizable read of trading."""
         query = trading.QueryRequest(call=_call_of(request))
         method = POLL if getattr(request, "wait_millis", 0) else QUERY
-        reply = self._read(method, lambda: query, time.monotonic() + self.deadline_seconds)
-        self._seen_log.seen(reply.cluster_life, reply.log_index)
+        with self._gate.call():
+            reply = self._read(method, lambda: query, time.monotonic() + self.deadline_seconds)
+            self._seen_log.seen(reply.cluster_life, reply.log_index)
         return reply
 
     def machine_query(self, request: Any, consistency: Consistency, poll_end: float | None) -> trading.QueryReply:
         """A read of a custom state machine, which a node may hold until `poll_end`; the deadline counts from then."""
         call = _call_of(request)
-        question = self._seen_log.question(consistency)
+        question: Question
 
         def attempt() -> trading.QueryRequest:
             # The last attempt may have shown another cluster incarnation.
@@ -98,7 +103,8 @@ class TypedCalls:
             return reply
 
         method, start = (QUERY, time.monotonic()) if poll_end is None else (POLL, poll_end)
-        return self._read(method.reading(answered), attempt, start + self.deadline_seconds)
+        with self._gate.call():
+            return self._read(method.reading(answered), attempt, start + self.deadline_seconds)
 
     def _read(
         self,
@@ -106,7 +112,6 @@ class TypedCalls:
         attempt: Callable[[], trading.QueryRequest],
         deadline: float,
     ) -> trading.QueryReply:
-        self._process.require()
         ending = self._calls.call(method, attempt, deadline)
         if ending.reply is None or not ending.is_settled:
             raise ending.retry_error("no node could answer")

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from ._contract import access_pb2 as access
+from ._gate import Gate
 from ._methods import (
     CREATE_KEY,
     LIST_KEYS,
@@ -20,7 +21,6 @@ from ._methods import (
     Q,
     R,
 )
-from ._process import OwningProcess
 from ._retries import Calls
 from ._secrets import stripped
 from .codes import ResultCode, Role
@@ -57,8 +57,8 @@ class Access:
     deadline, and RialtoError with the code UNKNOWN_OUTCOME if it may have. Thread-safe.
     """
 
-    def __init__(self, anybody: Calls, calls: Calls, deadline_seconds: float, process: OwningProcess) -> None:
-        self._process = process
+    def __init__(self, anybody: Calls, calls: Calls, deadline_seconds: float, gate: Gate) -> None:
+        self._gate = gate
         self._anybody = anybody
         self._calls = calls
         self._deadline_seconds = deadline_seconds
@@ -127,8 +127,8 @@ class Access:
         self._call(self._calls, REVOKE_KEY, access.RevokeKeyRequest(name=name, user=user))
 
     def _call(self, calls: Calls, method: Method[Q, R], request: Q) -> R:
-        self._process.require()
-        ending = calls.call(method, lambda: request, time.monotonic() + self._deadline_seconds)
+        with self._gate.command():
+            ending = calls.call(method, lambda: request, time.monotonic() + self._deadline_seconds)
         if ending.reply is not None and ending.is_settled:
             coded = method.coded(ending.reply)
             if coded.code != ResultCode.OK:

@@ -18,6 +18,7 @@ from ._contract import access_pb2
 from ._contract import trading_pb2 as trading
 from ._desk import Desk
 from ._endpoints import EndpointRing
+from ._gate import Gate
 from ._gevent import cooperate_with_gevent
 from ._identity import Credentials, Identity
 from ._integers import whole
@@ -95,14 +96,15 @@ class Client:
         self._ring = EndpointRing(endpoints)
         self._connections = Connections(None if tls is None else Path(tls))
         self._closing = threading.Event()
+        self._gate = Gate(self._process, self._closing, self._deadline_seconds)
         self._anybody = Calls(self._ring, self._connections, self._closing, self._deadline_seconds)
         self._identity = Identity(Credentials(token, user, password), self._log_in)
         self._calls = Calls(self._ring, self._connections, self._closing, self._deadline_seconds, self._identity)
         self._seen_log = SeenLog()
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
-        self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._process)
-        self._typed_calls = TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process)
+        self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._gate)
+        self._typed_calls = TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._gate)
         self._trading = Trading(self._typed_calls)
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
@@ -263,7 +265,6 @@ class Client:
         shares: int = 0,
         limit: int = 0,
     ) -> T:
-        self._process.require()
         rule = "amounts and prices are whole cents (int), as shares and ids are whole"
         amount_cents, limit, shares, order = (whole(value, rule) for value in (amount_cents, limit, shares, order))
         command = trading.Command(
@@ -277,7 +278,8 @@ class Client:
             limit_cents=limit,
         )
         require_small(command)
-        reply = _reading.reply(kind, self._desk.execute(command, self._deadline()))
+        with self._gate.command():
+            reply = _reading.reply(kind, self._desk.execute(command, self._deadline()))
         assert isinstance(reply, returns), f"{kind.name} was read as {type(reply).__name__}"
         return reply
 
@@ -287,17 +289,17 @@ class Client:
         Returns the reply of the command, of the same type as its own method does, or raises its RejectedError. With the
         code CANCELLED it was not applied and never will be. Raises UnknownOutcomeError if nobody could tell.
         """
-        self._process.require()
-        return _reading.reply(handle.command, self._desk.resolve(handle, self._deadline()))
+        with self._gate.call():
+            return _reading.reply(handle.command, self._desk.resolve(handle, self._deadline()))
 
     def summary(self, user: str, consistency: Consistency = Consistency.STRICT) -> replies.Summary:
         """Reads one account, and leaves no trace in the audit log.
 
         Raises RejectedError, as with UNKNOWN_USER, or RetryError if no node could answer by the deadline.
         """
-        self._process.require()
-        read = SummaryRead(user, consistency, self._seen_log)
-        ending = self._calls.call(SUMMARY.reading(read.answered), read.request, self._deadline())
+        with self._gate.call():
+            read = SummaryRead(user, consistency, self._seen_log)
+            ending = self._calls.call(SUMMARY.reading(read.answered), read.request, self._deadline())
         if ending.reply is None or not ending.is_settled:
             raise ending.retry_error("no node could answer")
         if ending.reply.code != trading.OK:
@@ -306,9 +308,18 @@ class Client:
         return _reading.summary(reply.summary, reply.log_index, reply.log_time_millis, reply.event_cursor)
 
     def close(self) -> None:
+        """Refuses new commands, waits for those of other threads until their deadlines, and then does as `abort`.
+
+        A signal handler may call it. On top of a call of this client it cannot wait: that call goes on, and completes
+        the close before it returns. An exception during the wait, such as KeyboardInterrupt, aborts the client.
+        """
+        if self._process.is_current():
+            self._gate.close(self.abort)
+
+    def abort(self) -> None:
         """Ends the session, which makes room for another, unless an outcome is unknown: that can still be resolved.
 
-        It takes a second at most. What other threads have under way ends at once, as unknown if it was sent. In a
+        It takes a second at most. What other threads have in flight ends at once, as unknown if it was sent. In a
         forked child it does nothing: the session and the connections are the parent's. A signal handler may call it.
         """
         if not self._process.is_current() or self._closing.is_set():
@@ -334,7 +345,10 @@ class Client:
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        self.close()
+        if isinstance(error, KeyboardInterrupt):
+            self.abort()
+        else:
+            self.close()
 
     def _deadline(self) -> float:
         return time.monotonic() + self._deadline_seconds

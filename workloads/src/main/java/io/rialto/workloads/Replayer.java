@@ -106,7 +106,7 @@ public final class Replayer {
       if (!abandoned && landings.isEmpty() && outage.hasLasted(outageMax)) {
         abandoned = true;
         listener.abandoned();
-        client.close();
+        client.abort();
       }
       wakeDue();
       readAhead();

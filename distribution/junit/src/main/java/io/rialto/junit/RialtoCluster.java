@@ -143,7 +143,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   private void stop() throws IOException, InterruptedException {
     try {
       if (client != null) {
-        client.close();
+        client.abort();
         client = null;
       }
     } finally {

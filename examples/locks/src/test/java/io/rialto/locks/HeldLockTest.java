@@ -45,7 +45,7 @@ class HeldLockTest {
 
   @AfterEach
   void close() {
-    client.close();
+    client.abort();
     node.close();
   }
 

@@ -245,10 +245,10 @@ final class ReplayVerb implements Callable<Integer> {
     }
   }
 
-  /** Scripts still get their report. A closed client gives each command up at once. */
+  /** Scripts still get their report. An aborted client gives each command up at once. */
   private ReplayReport unsent(RialtoClient client, WorkloadSource source)
       throws IOException, InterruptedException {
-    client.close();
+    client.abort();
     ReplayOptions impatient = new ReplayOptions(window, 0, Duration.ZERO, Optional.empty());
     return new Replayer(client, source, impatient, ReplayListener.NONE).run();
   }

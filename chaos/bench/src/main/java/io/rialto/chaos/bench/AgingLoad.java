@@ -215,6 +215,6 @@ final class AgingLoad implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-    client.close();
+    client.abort();
   }
 }

@@ -46,6 +46,6 @@ final class LogInLoad implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-    client.close();
+    client.abort();
   }
 }

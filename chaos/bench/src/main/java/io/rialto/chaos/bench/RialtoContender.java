@@ -71,6 +71,6 @@ final class RialtoContender implements Contender {
 
   @Override
   public void close() {
-    client.close();
+    client.abort();
   }
 }

@@ -42,6 +42,6 @@ final class RialtoTarget implements LoadTarget {
 
   @Override
   public void close() {
-    client.close();
+    client.abort();
   }
 }

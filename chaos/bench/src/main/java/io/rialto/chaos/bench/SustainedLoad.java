@@ -118,6 +118,6 @@ final class SustainedLoad implements AutoCloseable {
   public void close() {
     stopping = true;
     sender.interrupt();
-    client.close();
+    client.abort();
   }
 }

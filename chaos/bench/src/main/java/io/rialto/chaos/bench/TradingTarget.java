@@ -77,6 +77,6 @@ final class TradingTarget implements LoadTarget {
 
   @Override
   public void close() {
-    client.close();
+    client.abort();
   }
 }

@@ -56,7 +56,7 @@ public record TransfersBench(int transfers, int accounts, boolean keep) {
           try {
             return measure(cluster, clients, screen);
           } finally {
-            clients.forEach(RialtoClient::close);
+            clients.forEach(RialtoClient::abort);
           }
         });
   }

@@ -177,9 +177,9 @@ public final class RecordingClient implements AutoCloseable {
     if (byDeath) {
       died = true;
       history.write(new HistoryRecord.ProcessEnded(history.nanos(), process, true));
-      client.close();
+      client.abort();
     } else {
-      client.close();
+      client.abort();
       history.write(new HistoryRecord.ProcessEnded(history.nanos(), process, false));
     }
   }

@@ -182,13 +182,13 @@ public final class ChaosRun implements AutoCloseable {
     RecordedLife.Outcome first = life.run(plan.directory().resolve(FIRST_LIFE), List.of());
     List<RialtoClient> survivors = first.clients();
     if (first.report().judgement() != Judgement.PASS || end.isAsked()) {
-      survivors.forEach(RialtoClient::close);
+      survivors.forEach(RialtoClient::abort);
       return first.report();
     }
     screen.event("recreating the cluster while its clients keep running");
     makeAnew(cluster);
     RecordedLife.Outcome second = life.run(plan.directory(), survivors);
-    second.clients().forEach(RialtoClient::close);
+    second.clients().forEach(RialtoClient::abort);
     return second.report();
   }
 

@@ -66,6 +66,6 @@ final class Deposits implements AutoCloseable {
   @Override
   public void close() {
     sender.shutdownNow();
-    client.close();
+    client.abort();
   }
 }

@@ -85,7 +85,7 @@ abstract class NetworkTrial {
       cluster.stopByForce();
     }
     if (client != null) {
-      client.close();
+      client.abort();
       statuses.close();
     }
   }

@@ -139,7 +139,7 @@ final class ConstantLoad implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     stopping = true;
-    client.close();
+    client.abort();
     sender.join();
   }
 }

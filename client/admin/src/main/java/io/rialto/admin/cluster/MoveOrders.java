@@ -114,6 +114,6 @@ final class MoveOrders implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    client.abort();
   }
 }

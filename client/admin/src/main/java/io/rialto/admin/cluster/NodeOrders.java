@@ -297,6 +297,6 @@ public final class NodeOrders implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    client.abort();
   }
 }

@@ -211,7 +211,7 @@ public final class AccessClient implements AutoCloseable {
   public <Q, R extends Message> R call(MethodDescriptor<Q, R> method, Q request) {
     CompletableFuture<RetryingCall.Ending<R>> ended = new CompletableFuture<>();
     Q sent = withStrippedCode(request);
-    wires.call(
+    wires.command(
         method,
         () -> sent,
         new CodeReading<>(method, ended),
@@ -320,9 +320,21 @@ public final class AccessClient implements AutoCloseable {
     }
   }
 
-  /** Ends the calls in flight at once. Does nothing if the connections belong to another client. */
+  /**
+   * Refuses new calls, and waits for those of other threads until their deadlines; {@link #list}
+   * ends with them. An interrupt turns it into {@link #abort}. Does nothing if the connections
+   * belong to another client.
+   */
   @Override
   public void close() {
+    if (ownsWires) {
+      wires.accepted().finish();
+    }
+    abort();
+  }
+
+  /** Ends the calls in flight at once. Does nothing if the connections belong to another client. */
+  public void abort() {
     if (ownsWires) {
       wires.shutDown();
     }

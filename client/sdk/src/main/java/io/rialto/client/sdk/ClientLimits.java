@@ -54,6 +54,9 @@ final class ClientLimits {
   /** How long a client that closes tries to end its session. */
   static final long END_SESSION_MILLIS_MAX = 1_000;
 
+  /** A client that closes gives up on its continuations if none ends for this long. */
+  static final long BACKLOG_STALL_MILLIS_MAX = 1_000;
+
   /** A log-in that the client has made is renewed after so long, half of its life. */
   static final long LOG_IN_MILLIS_MAX = 6 * 3_600_000L;
 

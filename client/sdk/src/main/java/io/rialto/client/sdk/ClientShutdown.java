@@ -23,14 +23,14 @@ final class ClientShutdown {
     this.submissions = submissions;
   }
 
-  /** Until when a close that begins now waits for results: as long as for the session's end. */
+  /** Until when an abort that begins now waits for results: as long as for the session's end. */
   static long deadlineNanos(Wires wires) {
     return wires.now() + ClientLimits.END_SESSION_MILLIS_MAX * Wires.NANOS_PER_MILLI;
   }
 
-  void close() {
+  void abort() {
     long deadlineNanos = deadlineNanos(wires);
-    beginClose();
+    beginAbort();
     ended.join();
     try {
       disconnected.get();
@@ -42,7 +42,7 @@ final class ClientShutdown {
     }
   }
 
-  void beginClose() {
+  void beginAbort() {
     wires
         .loop()
         .execute(

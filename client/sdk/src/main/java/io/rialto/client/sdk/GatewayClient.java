@@ -228,12 +228,16 @@ public final class GatewayClient implements AutoCloseable {
     return future;
   }
 
-  /**
-   * What is in flight ends at once: as retry if it was never sent, else as unknown. It waits for
-   * the results' continuations as {@link RialtoClient#close} does.
-   */
+  /** Finishes the commands that it has accepted, as {@link RialtoClient#close} does. */
   @Override
   public void close() {
+    wires.accepted().finish();
+    abort();
+    resultThread.awaitBacklog();
+  }
+
+  /** Ends what is in flight at once, as {@link RialtoClient#abort} does. */
+  public void abort() {
     long deadlineNanos = ClientShutdown.deadlineNanos(wires);
     wires.shutDown();
     CountDownLatch ended = new CountDownLatch(1);

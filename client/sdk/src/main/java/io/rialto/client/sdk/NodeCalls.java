@@ -26,10 +26,18 @@ import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls to one node that is named, and to no other: tried once, never forwarded. Thread-safe. */
 final class NodeCalls {
+
+  /** A client that closes does not wait for these. */
+  private static final Set<MethodDescriptor<?, ?>> READS =
+      Set.of(
+          ClusterGrpc.getStatusMethod(),
+          ClusterGrpc.getScrubMethod(),
+          ClusterGrpc.getCompareSchemasMethod());
 
   private final ClientOptions options;
   private final Wires wires;
@@ -133,7 +141,14 @@ final class NodeCalls {
     Channels.address(endpoint);
     ResultFuture<R> future = new ResultFuture<>(resultThread);
     Deadline deadline = wires.deadlineAfter(timeoutMillis);
-    wires.loop().execute(() -> start(endpoint, method, request, deadline, future));
+    if (READS.contains(method)) {
+      wires.loop().execute(() -> start(endpoint, method, request, deadline, future, () -> {}));
+    } else if (wires.accepted().accept(timeoutMillis)) {
+      Runnable ended = wires.accepted()::ended;
+      wires.loop().execute(() -> start(endpoint, method, request, deadline, future, ended));
+    } else {
+      future.deliverFailure(new IOException(FailedAttempts.CLOSED));
+    }
     return future;
   }
 
@@ -142,7 +157,8 @@ final class NodeCalls {
       MethodDescriptor<Q, R> method,
       Q request,
       Deadline deadline,
-      ResultFuture<R> future) {
+      ResultFuture<R> future,
+      Runnable ended) {
     Runnable abandonment = () -> future.deliverFailure(new IOException("the client was closed"));
     if (wires.isClosed()) {
       abandonment.run();
@@ -159,12 +175,14 @@ final class NodeCalls {
           wires.forget(abandonment);
           if (answer.reply() != null) {
             future.deliver(answer.reply());
+            ended.run();
           } else if (answer.status().getCode() == Status.Code.UNAUTHENTICATED
               && wires.identity().renew(begunNanos)) {
-            start(endpoint, method, request, deadline, future);
+            start(endpoint, method, request, deadline, future, ended);
           } else {
             String reason = endpoint + ": " + Wires.describe(answer.status());
             future.deliverFailure(new IOException(reason, answer.status().asException()));
+            ended.run();
           }
         });
   }

@@ -50,9 +50,17 @@ public final class NodeClient implements AutoCloseable {
     return AccessClient.within(options, new Wires(wires, token));
   }
 
-  /** Ends the calls in flight. */
+  /**
+   * Finishes the calls of {@link #access} as {@link AccessClient#close} does, and ends the rest.
+   */
   @Override
   public void close() {
+    wires.accepted().finish();
+    abort();
+  }
+
+  /** Ends the calls in flight at once. */
+  public void abort() {
     wires.shutDown();
   }
 }

@@ -36,7 +36,7 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
    * @param whenDone called on the loop
    */
   void start(long deadlineNanos, Consumer<CommandResult> whenDone) {
-    wires.call(
+    wires.command(
         TradingGrpc.getExecuteMethod(),
         this::attempt,
         this,

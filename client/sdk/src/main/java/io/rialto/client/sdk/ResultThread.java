@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -33,6 +34,7 @@ final class ResultThread {
   /** Those that run results now, also after another has taken over. Its monitor tells of an end. */
   private final Set<Thread> draining = ConcurrentHashMap.newKeySet();
 
+  private final AtomicLong delivered = new AtomicLong();
   private final Runnable afterSome;
   private final Scheduler scheduler;
 
@@ -92,6 +94,28 @@ final class ResultThread {
         }
         TimeUnit.NANOSECONDS.timedWait(draining, leftNanos);
       }
+    }
+  }
+
+  /**
+   * Waits for the results that are queued or running now, unless no continuation ends for a while.
+   * Later results do not prolong it. An interrupt ends the wait, and stays set.
+   */
+  void awaitBacklog() {
+    long before = delivered.get();
+    long last = before + results.size() + draining.size();
+    try {
+      while (before < last) {
+        awaitDelivery(
+            scheduler.clock().nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(ClientLimits.BACKLOG_STALL_MILLIS_MAX));
+        if (delivered.get() == before) {
+          return;
+        }
+        before = delivered.get();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -165,6 +189,7 @@ final class ResultThread {
         Runnable task = results.poll();
         for (int run = 1; task != null; run++) {
           task.run();
+          delivered.incrementAndGet();
           task = run < RESULTS_A_TURN && isInCharge() ? results.poll() : null;
         }
       } finally {

@@ -454,18 +454,33 @@ public final class RialtoClient implements Trader, AutoCloseable {
   }
 
   /**
-   * Ends everything. What is in flight ends at once: as retry if it was never sent, else as
-   * unknown. The session ends too, which makes room for another, unless one of its outcomes is
-   * unknown: that can still be resolved. It then waits for the results' continuations, unless it is
-   * called in one. This takes a second at most; a caller that is interrupted does not wait for it.
+   * Refuses new commands, and waits until each command and administrative change that it has
+   * accepted has its result, at the latest at its deadline. It then ends the reads and the session
+   * as {@link #abort} does, and waits for the results' continuations while they make progress.
+   *
+   * <p>A continuation may call it: it waits for the commands, but for no other continuation. An
+   * interrupt turns it into {@link #abort}.
    */
   @Override
   public void close() {
-    shutdown.close();
+    wires.accepted().finish();
+    abort();
+    resultThread.awaitBacklog();
   }
 
-  /** As {@link #close}, without waiting. */
-  void beginClose() {
-    shutdown.beginClose();
+  /**
+   * Ends everything, also a {@link #close} that waits. What is in flight ends at once: as retry if
+   * it was never sent, else as unknown. The session ends too, which makes room for another, unless
+   * one of its outcomes is unknown: that can still be resolved. It then waits for the results'
+   * continuations, unless it is called in one. This takes a second at most; a caller that is
+   * interrupted does not wait for it.
+   */
+  public void abort() {
+    shutdown.abort();
+  }
+
+  /** As {@link #abort}, without waiting. */
+  void beginAbort() {
+    shutdown.beginAbort();
   }
 }

@@ -55,9 +55,8 @@ final class Submissions {
       return refused(
           command, CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
     }
-    if (closed.get()) {
-      return refused(
-          command, CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, "the client is closed");
+    if (wires.accepted().isClosing()) {
+      return refusedAsClosed(command);
     }
     long deadlineNanos = wires.now() + options.deadlineNanos();
     boolean permit;
@@ -82,6 +81,10 @@ final class Submissions {
           ResultCode.OVERLOADED,
           options.commandsInFlightMax() + " commands were in flight until the deadline");
     }
+    if (!wires.accepted().accept(options.deadlineMillis())) {
+      inFlight.release(permit ? permitsOf(command) : 0);
+      return refusedAsClosed(command);
+    }
     ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
     PendingCommand pending =
         new PendingCommand(submits.getAndIncrement(), command, deadlineNanos, future, permit);
@@ -96,6 +99,11 @@ final class Submissions {
 
   private int permitsOf(Command command) {
     return SessionlessCommands.permitsOf(command, options.commandsInFlightMax());
+  }
+
+  private PendingCommand refusedAsClosed(Command command) {
+    return refused(
+        command, CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, "the client is closed");
   }
 
   private PendingCommand refused(
@@ -148,6 +156,7 @@ final class Submissions {
       }
       left.future.deliver(
           Readings.notSent(CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, reason));
+      wires.accepted().ended();
     }
   }
 
@@ -168,6 +177,7 @@ final class Submissions {
     } else {
       command.future.deliver(result);
     }
+    wires.accepted().ended();
   }
 
   /** Many at once: who waits to submit is woken once for all of them. */

@@ -58,6 +58,7 @@ final class Wires {
   private final Set<Runnable> endings;
 
   private final AtomicBoolean closed;
+  private final AcceptedCommands accepted;
 
   /**
    * On the system's clock, threads and network.
@@ -91,6 +92,7 @@ final class Wires {
     this.throttles = new Throttles();
     this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
     this.closed = new AtomicBoolean();
+    this.accepted = new AcceptedCommands();
     this.token = null;
     this.hasCallerLeft = null;
   }
@@ -118,6 +120,7 @@ final class Wires {
     this.throttles = shared.throttles;
     this.endings = shared.endings;
     this.closed = shared.closed;
+    this.accepted = shared.accepted;
     this.token = token;
   }
 
@@ -246,6 +249,10 @@ final class Wires {
     return closed.get();
   }
 
+  AcceptedCommands accepted() {
+    return accepted;
+  }
+
   /** What to run when the client closes before a call has ended. Loop only. */
   void whenClosed(Runnable ending) {
     endings.add(ending);
@@ -258,6 +265,7 @@ final class Wires {
   /** Ends all calls; the connections stand until {@link #disconnect}. On the loop. */
   void close() {
     closed.set(true);
+    accepted.abandon();
     List.copyOf(endings).forEach(Runnable::run);
   }
 
@@ -291,6 +299,22 @@ final class Wires {
         new RetryingCall<>(
             this, method, request, reading, now() + deadlineNanos, this::isClosed, whenDone);
     loop.execute(call::start);
+  }
+
+  /** As {@link #call}, for a change: a client that is closing finishes it, or does not send it. */
+  <Q, R> void command(
+      MethodDescriptor<Q, R> method,
+      Supplier<Q> request,
+      RetryingCall.Reading<R> reading,
+      long deadlineNanos,
+      Consumer<RetryingCall.Ending<R>> whenDone) {
+    if (accepted.accept(deadlineNanos / NANOS_PER_MILLI)) {
+      call(method, request, reading, deadlineNanos, whenDone.andThen(ending -> accepted.ended()));
+    } else {
+      RetryingCall.Ending<R> unsent =
+          new RetryingCall.Ending<>(null, false, false, 0, FailedAttempts.CLOSED);
+      loop.execute(() -> whenDone.accept(unsent));
+    }
   }
 
   /** Why no node would take a request; a node's own refusal would look like a passing failure. */

@@ -55,7 +55,7 @@ class ArrivingRepliesTest implements ReplyBudget {
   @AfterEach
   void stop() {
     await().until(() -> free.availablePermits() == BUDGET_BYTES);
-    client.close();
+    client.abort();
     node.close();
   }
 

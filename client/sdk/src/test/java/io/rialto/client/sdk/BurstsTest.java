@@ -175,7 +175,7 @@ class BurstsTest {
     List<CompletableFuture<CommandResult>> queued = send(DEPOSIT, 10);
 
     if (closes) {
-      client.close();
+      client.abort();
     } else {
       clock.advance(options.deadline());
     }
@@ -302,6 +302,8 @@ class BurstsTest {
         assertThat(gateway.request("", "c", DEPOSIT)).isNotDone();
         assertThat(gateway.request("", "d", DEPOSIT).getNow(null).reply().getCode())
             .isEqualTo(ResultCode.OVERLOADED);
+        own.abort();
+        gateway.abort();
       }
     }
   }

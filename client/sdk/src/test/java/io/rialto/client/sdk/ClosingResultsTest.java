@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What closing does with results. The clock is held, so a close that waits in vain never ends. */
+/**
+ * What aborting does with results. The clock is held, so an abort that waits in vain never ends.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Execution(ExecutionMode.CONCURRENT)
 class ClosingResultsTest {
@@ -57,7 +59,7 @@ class ClosingResultsTest {
   @AfterEach
   void stop() {
     released.complete(null);
-    client.close();
+    client.abort();
     node.close();
   }
 
@@ -71,21 +73,21 @@ class ClosingResultsTest {
             });
   }
 
-  private Thread closeUntilItWaits() {
-    Thread closer = new Thread(client::close);
+  private Thread abortUntilItWaits() {
+    Thread closer = new Thread(client::abort);
     closer.start();
     while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
       Thread.onSpinWait();
     }
-    assertThat(closer.isAlive()).as("close() waits").isTrue();
+    assertThat(closer.isAlive()).as("abort() waits").isTrue();
     return closer;
   }
 
   @Test
-  void closeReturnsAfterEveryContinuation() throws InterruptedException {
+  void abortReturnsAfterEveryContinuation() throws InterruptedException {
     List<CompletableFuture<Kind>> outcomes =
         IntStream.rangeClosed(1, 200).mapToObj(this::submitWithBlockingContinuation).toList();
-    Thread closer = closeUntilItWaits();
+    Thread closer = abortUntilItWaits();
     released.complete(null);
     closer.join();
     assertThat(outcomes).allMatch(CompletableFuture::isDone);
@@ -93,9 +95,9 @@ class ClosingResultsTest {
   }
 
   @Test
-  void closeGivesUpOnABlockedContinuationAfterASecond() throws InterruptedException {
+  void abortGivesUpOnABlockedContinuationAfterASecond() throws InterruptedException {
     CompletableFuture<Kind> outcome = submitWithBlockingContinuation(1);
-    Thread closer = closeUntilItWaits();
+    Thread closer = abortUntilItWaits();
     clock.advance(Duration.ofSeconds(1));
     closer.join();
     assertThat(outcome).isNotDone();
@@ -105,7 +107,7 @@ class ClosingResultsTest {
   void aContinuationThatClosesDoesNotWaitForItself() {
     CompletableFuture<Void> closed = client.submit(add("alice", 1)).thenRun(client::close);
     CompletableFuture<CommandResult> later = client.submit(add("alice", 2));
-    client.close();
+    client.abort();
     assertThat(closed).isCompleted();
     assertThat(later).isCompleted();
   }

@@ -42,7 +42,7 @@ class ClosingTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    client.abort();
     node.close();
   }
 
@@ -67,7 +67,7 @@ class ClosingTest {
     virtual.hold();
     CompletableFuture<CommandResult> sent = client.submit(add("alice", 1));
     assertThat(log.applied()).isNotEmpty();
-    client.close();
+    client.abort();
     CommandResult unknown = sent.join();
     assertThat(unknown.kind()).isEqualTo(Kind.UNKNOWN);
 
@@ -109,7 +109,7 @@ class ClosingTest {
 
   private void assertClosesWithinASecond() {
     virtual.hold();
-    client.beginClose();
+    client.beginAbort();
     virtual.advance(Duration.ofSeconds(1));
     // The clock stands: this returns only if the client has disconnected.
     client.close();

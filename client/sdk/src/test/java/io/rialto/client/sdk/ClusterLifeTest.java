@@ -53,7 +53,7 @@ class ClusterLifeTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    client.abort();
     node.close();
   }
 

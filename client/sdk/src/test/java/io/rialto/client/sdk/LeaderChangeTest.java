@@ -50,7 +50,7 @@ class LeaderChangeTest {
 
   @AfterEach
   void stop() {
-    client.beginClose();
+    client.beginAbort();
     virtual.advance(Duration.ofSeconds(1));
     client.close();
     nodes.forEach(ScriptedNode::close);

@@ -39,7 +39,7 @@ class RefusedRetriesTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    client.abort();
     node.close();
   }
 

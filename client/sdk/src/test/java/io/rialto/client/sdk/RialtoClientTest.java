@@ -53,7 +53,7 @@ class RialtoClientTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    client.abort();
     node.close();
   }
 
@@ -63,7 +63,7 @@ class RialtoClientTest {
 
   /** Goes on with a client on virtual time. */
   private void impatient() {
-    client.close();
+    client.abort();
     client = virtual.connect(options(Duration.ofSeconds(5)));
   }
 
@@ -357,16 +357,16 @@ class RialtoClientTest {
     node.script = command -> ScriptedNode.IGNORE;
     CompletableFuture<CommandResult> sent = client.submit(add("alice", 1));
     await().atMost(LONG).until(() -> !node.batches.isEmpty());
-    client.close();
+    client.abort();
     assertThat(sent.join().kind()).isEqualTo(Kind.UNKNOWN);
     assertThat(client.submit(add("alice", 2)).join().kind()).isEqualTo(Kind.RETRY);
     assertThat(client.resolve(1, 1).join().kind()).isEqualTo(Kind.UNKNOWN);
-    client.close();
+    client.abort();
   }
 
   @Test
   void moreCommandsThanMayBeInFlightWaitInTheirCaller() throws Exception {
-    client.close();
+    client.abort();
     client =
         RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())).withCommandsInFlightMax(2));
     AtomicInteger held = new AtomicInteger();
@@ -379,7 +379,7 @@ class RialtoClientTest {
     await().atMost(LONG).until(() -> held.get() >= 2);
     assertThat(third).isNotDone();
     assertThat(log.applied()).isEmpty();
-    client.close();
+    client.abort();
     assertThat(third.get(60, TimeUnit.SECONDS).kind()).isEqualTo(Kind.RETRY);
   }
 

@@ -56,9 +56,9 @@ class ScenariosTest {
       Map.ofEntries(
           Map.entry("silent-node", this::silentNode),
           Map.entry("slow-steps", this::slowSteps),
-          Map.entry("close-in-flight", this::closeInFlight),
-          Map.entry("close-in-callback", this::closeInCallback),
-          Map.entry("close-between-steps", this::closeBetweenSteps),
+          Map.entry("abort-in-flight", this::abortInFlight),
+          Map.entry("abort-in-callback", this::abortInCallback),
+          Map.entry("abort-between-steps", this::abortBetweenSteps),
           Map.entry("after-close", this::afterClose),
           Map.entry("fork", this::fork),
           Map.entry("interrupt", this::interrupt),
@@ -104,7 +104,7 @@ class ScenariosTest {
 
   @AfterEach
   void stop() {
-    threaded.forEach(RialtoClient::close);
+    threaded.forEach(RialtoClient::abort);
     node.close();
   }
 
@@ -239,14 +239,14 @@ class ScenariosTest {
         () -> ScenarioCall.outcome(client.resolve(last.session(), last.sequence()).join().kind()));
   }
 
-  private String closeInFlight(ScenarioCall call) throws Exception {
+  private String abortInFlight(ScenarioCall call) throws Exception {
     Caller caller = onThreads();
     FutureTask<String> outcome = inFlight(call, caller);
-    caller.client().close();
+    caller.client().abort();
     return outcome.get();
   }
 
-  private String closeInCallback(ScenarioCall call) throws Exception {
+  private String abortInCallback(ScenarioCall call) throws Exception {
     Caller caller = onThreads();
     CompletableFuture<Void> isInFlight = new CompletableFuture<>();
     CompletableFuture<Void> isInCallback = new CompletableFuture<>();
@@ -256,7 +256,7 @@ class ScenariosTest {
             () -> {
               isInCallback.complete(null);
               isInFlight.join();
-              caller.client().close();
+              caller.client().abort();
               return true;
             });
     isInCallback.join();
@@ -266,7 +266,7 @@ class ScenariosTest {
     return outcome.get();
   }
 
-  private String closeBetweenSteps(ScenarioCall call) throws IOException {
+  private String abortBetweenSteps(ScenarioCall call) throws IOException {
     if (call.method().getType() == MethodType.SERVER_STREAMING) {
       Caller caller = onThreads();
       AtomicInteger visits = new AtomicInteger();
@@ -276,15 +276,15 @@ class ScenariosTest {
               USER,
               () -> {
                 visits.incrementAndGet();
-                caller.client().close();
+                caller.client().abort();
               });
-      assertThat(visits).as("nothing is handed on after close").hasValue(1);
+      assertThat(visits).as("nothing is handed on after the abort").hasValue(1);
       return outcome;
     }
     Caller caller = onVirtualTime(options(DEADLINE));
     node.isAway =
         () -> {
-          virtual.schedule(0, caller.client()::beginClose);
+          virtual.schedule(0, caller.client()::beginAbort);
           return true;
         };
     return call.make(caller);

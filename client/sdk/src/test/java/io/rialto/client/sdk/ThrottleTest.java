@@ -187,7 +187,7 @@ class ThrottleTest {
     var calls = send(ORDER, 3);
     leader.answerAll(overLimit("1 command a second", 1_000));
 
-    client.close();
+    client.abort();
 
     assertThat(calls).allMatch(call -> call.getNow(null).kind() == RETRY);
   }

@@ -56,7 +56,7 @@ class WaitingTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    client.abort();
     node.close();
   }
 
@@ -226,7 +226,7 @@ class WaitingTest {
 
   @Test
   void whoeverWaitsToSubmitIsToldWhenTheClientCloses() {
-    client.close();
+    client.abort();
     client = RialtoClient.connect(options(Duration.ofDays(1)).withCommandsInFlightMax(1));
     node.script = command -> ScriptedNode.IGNORE;
     client.submit(add("alice", 1));
@@ -235,7 +235,7 @@ class WaitingTest {
             .map(user -> new Caller<>(() -> client.execute(add(user, 1))))
             .toList();
     await().until(() -> callers.stream().allMatch(Caller::waitsForATime));
-    client.close();
+    client.abort();
     for (Caller<CommandResult> caller : callers) {
       assertThat(caller.answer).succeedsWithin(SOON);
       assertThat(caller.answer.join().kind()).isEqualTo(Kind.RETRY);

@@ -57,8 +57,8 @@ public abstract class SdkHost {
   }
 
   /** {@link RialtoClient#close} without waiting. */
-  protected static void beginClose(RialtoClient client) {
-    client.beginClose();
+  protected static void beginAbort(RialtoClient client) {
+    client.beginAbort();
   }
 
   private final class HostScheduler extends Deadline.Ticker implements Scheduler {

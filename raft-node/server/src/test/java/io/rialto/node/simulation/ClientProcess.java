@@ -60,7 +60,7 @@ final class ClientProcess extends SdkHost {
 
   /** Closes the SDK, which gives everything in flight its result. */
   void close() {
-    beginClose(sdk);
+    beginAbort(sdk);
   }
 
   /** Nothing gets a result any more; what was sent may still arrive. */

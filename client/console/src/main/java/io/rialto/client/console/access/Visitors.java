@@ -191,7 +191,7 @@ public final class Visitors implements AutoCloseable {
     slow.shutdownNow();
     logins.shutdownNow();
     // Without the lock: a client waits for its continuations, and they need it to leave.
-    takeVisits().forEach(visit -> visit.client.close());
+    takeVisits().forEach(visit -> visit.client.abort());
   }
 
   private synchronized List<Visit> takeVisits() {

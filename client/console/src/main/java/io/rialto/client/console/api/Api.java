@@ -406,6 +406,7 @@ public final class Api implements AutoCloseable {
     largeBodies.shutdownNow();
     streams.close();
     reading.close();
-    cluster.close();
+    // The server has stopped, so nobody waits for what is left.
+    cluster.abort();
   }
 }
