@@ -42,4 +42,13 @@ public interface ServiceV2 extends Service {
   default long nextDueMillis(Context context, RowReader rows) {
     return Long.MAX_VALUE;
   }
+
+  /**
+   * For how long a caller's own request id or idempotency key lasts, from storage format 11 on.
+   * Return a constant of 10 minutes to 3,650 days; nodes refuse a jar with any other value. That of
+   * the jar in force applies to existing ids too.
+   */
+  default long requestIdRetentionMillis() {
+    return 30 * 86_400_000L;
+  }
 }

@@ -34,6 +34,7 @@ final class PluggedMachine implements Machine {
   private Step step;
   private EntryBudget room = new EntryBudget(false, false);
   private long changedIndex;
+  private long requestRetentionMillis;
 
   /**
    * Starts with the code that is in force.
@@ -51,6 +52,12 @@ final class PluggedMachine implements Machine {
   public void codeChanged() {
     rules = inForce.get();
     rows = new PluggedRows(state, rules.isLevel2());
+    requestRetentionMillis = rules.requestRetentionMillis();
+  }
+
+  @Override
+  public long requestRetentionMillis() {
+    return requestRetentionMillis;
   }
 
   @Override

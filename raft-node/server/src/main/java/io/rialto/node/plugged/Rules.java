@@ -7,6 +7,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.machine.plugin.Schema;
+import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -30,6 +31,12 @@ public record Rules(Service service, Contract contract, List<Contract.Method> me
 
   private Rules(Service service, Contract contract) {
     this(service, contract, contract.methods());
+    long retentionMillis = requestRetentionMillis();
+    if (retentionMillis < ChassisLimits.REQUEST_LIFE_MILLIS
+        || retentionMillis > ChassisLimits.REQUEST_RETENTION_MILLIS_MAX) {
+      throw new IllegalArgumentException(
+          "requestIdRetentionMillis() must be 10 minutes to 3650 days, not " + retentionMillis);
+    }
   }
 
   /** Throws {@link IllegalArgumentException} if the jar cannot be used; says why. */
@@ -48,6 +55,12 @@ public record Rules(Service service, Contract contract, List<Contract.Method> me
 
   Schema schema() {
     return Schema.of(service);
+  }
+
+  long requestRetentionMillis() {
+    return service instanceof ServiceV2 level2
+        ? level2.requestIdRetentionMillis()
+        : ChassisLimits.REQUEST_RETENTION_MILLIS_DEFAULT;
   }
 
   boolean isLevel2() {

@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.QueryReply;
@@ -28,7 +29,13 @@ public final class Replies {
         .setLogTimeMillis(reply.logTimeMillis())
         .setNumber(reply.number())
         .setDuplicate(result.duplicate())
+        .setReason(reasonOf(reply.outcome()))
         .setRetryAfterMillis(retryAfterMillis(reply.outcome()));
+  }
+
+  /** The runtime answers that an outcome is unknown for this one reason. */
+  private static String reasonOf(Outcome outcome) {
+    return outcome == Outcome.UNKNOWN_OUTCOME ? RequestIds.TOO_OLD : "";
   }
 
   /** The machine knows no clock of ours, so the hints for what it sends back are given here. */

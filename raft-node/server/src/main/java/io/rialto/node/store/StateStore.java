@@ -52,7 +52,7 @@ public final class StateStore implements AutoCloseable {
   private static final long UNWRITTEN_BYTES_MAX =
       Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 32);
 
-  /** A 32nd of the heap: in 512 MB, enough for 16 million ids. */
+  /** A 32nd of the heap: in 512 MB, enough for 16 million client ids. */
   private static final long ID_FILTER_BYTES_MAX =
       Math.min(1L << 30, Runtime.getRuntime().maxMemory() / 32);
 
@@ -70,6 +70,7 @@ public final class StateStore implements AutoCloseable {
   private final GatheredRows gathered = new GatheredRows();
   private final TombstoneRanges tombstones;
   private final KeyFilter clientIds;
+  private final KeyFilter requestIds;
   private final long unwrittenBytesMax;
 
   /** Brief views hold the read lock, so that no entry's changes come in meanwhile. */
@@ -122,12 +123,13 @@ public final class StateStore implements AutoCloseable {
     resident = ResidentRows.of(rows);
     tombstones = new TombstoneRanges(rows);
     RowReader keys = new RowReader(database, this::family, latest, this::viewFailed);
-    clientIds =
-        new KeyFilter(
-            Table.CLIENT_IDS,
-            ID_FILTER_BYTES_MAX,
-            (from, visitor) -> keys.visitKeys(Table.CLIENT_IDS, from, visitor),
-            this::writeOut);
+    clientIds = filterOf(Table.CLIENT_IDS, ID_FILTER_BYTES_MAX, keys);
+    requestIds = filterOf(Table.REQUESTS, ID_FILTER_BYTES_MAX / 2, keys);
+  }
+
+  private KeyFilter filterOf(Table table, long bytesMax, RowReader keys) {
+    return new KeyFilter(
+        table, bytesMax, (from, visitor) -> keys.visitKeys(table, from, visitor), this::writeOut);
   }
 
   /** Opens the database in the directory, creating an empty one if there is none. */
@@ -174,6 +176,7 @@ public final class StateStore implements AutoCloseable {
       briefViews.writeLock().unlock();
     }
     clientIds.written(changes);
+    requestIds.written(changes);
     if (bytes >= unwrittenBytesMax) {
       writeOut();
     }
@@ -236,7 +239,7 @@ public final class StateStore implements AutoCloseable {
     return new StateReader() {
       @Override
       public byte[] get(Table table, byte[] key) {
-        return clientIds.get(table, key, newest);
+        return (table == Table.REQUESTS ? requestIds : clientIds).get(table, key, newest);
       }
 
       @Override

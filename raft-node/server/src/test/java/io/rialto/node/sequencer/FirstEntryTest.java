@@ -14,7 +14,16 @@ import org.junit.jupiter.api.Test;
 class FirstEntryTest {
   private static final Standing EMPTY =
       new Standing(
-          new AppliedMark(0, 0, 0, new byte[32]), 0, 4, MachineMark.BUILT_IN, "", 0, null, null, 0);
+          new AppliedMark(0, 0, 0, new byte[32]),
+          0,
+          4,
+          MachineMark.BUILT_IN,
+          "",
+          0,
+          null,
+          null,
+          0,
+          0);
 
   private final OwnCluster cluster = new OwnCluster("rialto");
   private final IncarnationStart start =

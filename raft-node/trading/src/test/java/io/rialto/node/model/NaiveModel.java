@@ -118,7 +118,7 @@ final class NaiveModel {
     if (entry.rowForm() >= 10 && !rules.isFormatTen) {
       rules.beginFormatTen();
     }
-    sessions.pass(now);
+    sessions.pass(now, entry.rowForm(), rules.group.settings.getClientIdRetentionMillis());
     rules.pass(now, audit);
     rules.holders.beginEntry(settledPerEntryMax);
     settlement.pass(now, audit);

@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.trading.MachineLimits;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,9 +28,6 @@ final class NaiveSessions {
   /** Who needs room ends the session unused for longest, if that is for longer than 10 min. */
   private static final long SPARED_MILLIS = 10 * 60_000L;
 
-  /** For how long a request id protects, counted from its first use. */
-  private static final long REQUEST_LIFE_MILLIS = 10 * 60_000L;
-
   /**
    * A reply and whether it was given before. {@code executed} is the command whose reply it is,
    * else null.
@@ -37,7 +35,7 @@ final class NaiveSessions {
   record Ruling(Reply reply, boolean duplicate, MachineCommand executed) {}
 
   /** A settled sequence or request; {@code command} is null for the mark that Resolve leaves. */
-  private record Settled(MachineCommand command, Reply reply, long since) {}
+  private record Settled(MachineCommand command, Reply reply) {}
 
   private static final class Session {
     private final String owner;
@@ -58,7 +56,7 @@ final class NaiveSessions {
   private final MachineLimits limits;
   private final Function<Outcome, Reply> unexecuted;
   private final Map<Long, Session> sessions = new HashMap<>();
-  private final Map<String, Settled> requests = new HashMap<>();
+  private final NaiveRequestIds<Settled> requests;
   private long now;
   private boolean mayMakeRoom;
 
@@ -67,14 +65,15 @@ final class NaiveSessions {
    */
   NaiveSessions(MachineLimits limits, Function<Outcome, Reply> unexecuted) {
     this.limits = limits;
+    requests = new NaiveRequestIds<>(limits.requestsMax());
     this.unexecuted = unexecuted;
   }
 
   /** Log time passes: what is too old is gone. */
-  void pass(long logTime) {
+  void pass(long logTime, int newFormat, long retentionMillis) {
     now = logTime;
     sessions.values().removeIf(session -> now - session.lastUse > SESSION_LIFE_MILLIS);
-    requests.values().removeIf(request -> now - request.since > REQUEST_LIFE_MILLIS);
+    requests.pass(logTime, newFormat, retentionMillis);
   }
 
   /** Another life of the cluster begins; with it come rows that let sessions make room. */
@@ -143,24 +142,25 @@ final class NaiveSessions {
     // nothing changes.
     session.forgetBelow(lowest);
     Reply reply = execution.get();
-    session.settled.put(sequence, new Settled(operation.command(), reply, now));
+    session.settled.put(sequence, new Settled(operation.command(), reply));
     return new Ruling(reply, false, operation.command());
   }
 
   Ruling request(RequestCommand operation, String owner, Supplier<Reply> execution) {
-    String id = owner + " " + operation.requestId();
-    if (operation.requestId().isEmpty()) {
+    String id = operation.requestId();
+    if (id.isEmpty()) {
       return new Ruling(execution.get(), false, operation.command());
     }
-    Settled settled = requests.get(id);
-    if (settled != null) {
-      return again(settled, operation.command());
-    }
-    if (requests.size() >= limits.requestsMax()) {
-      return refused(Outcome.OVERLOADED);
+    Optional<Ruling> ruled =
+        requests
+            .find(owner, id)
+            .map(settled -> again(settled, operation.command()))
+            .or(() -> requests.refusal(owner, id).map(this::refused));
+    if (ruled.isPresent()) {
+      return ruled.get();
     }
     Reply reply = execution.get();
-    requests.put(id, new Settled(operation.command(), reply, now));
+    requests.keep(owner, id, new Settled(operation.command(), reply));
     return new Ruling(reply, false, operation.command());
   }
 
@@ -184,7 +184,7 @@ final class NaiveSessions {
     }
     session.forgetBelow(lowest);
     Ruling cancelled = refused(Outcome.CANCELLED);
-    session.settled.put(sequence, new Settled(null, cancelled.reply, now));
+    session.settled.put(sequence, new Settled(null, cancelled.reply));
     return cancelled;
   }
 

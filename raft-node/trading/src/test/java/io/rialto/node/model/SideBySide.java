@@ -327,6 +327,7 @@ public final class SideBySide {
           SESSION_LIMIT,
           OVERLOADED,
           PREDECESSOR_MISSING,
+          UNKNOWN_OUTCOME,
           NOT_LOGGED_IN,
           USER_EXISTS,
           LAST_ADMINISTRATOR ->

@@ -27,6 +27,11 @@ record Actor(User user) {
     return user == null || user.role() == Role.ADMINISTRATOR;
   }
 
+  /** Quotas change results, so they begin with storage format 6. */
+  boolean hasQuotas(Rows rows) {
+    return !isAdministrator() && rows.has(Feature.QUOTAS);
+  }
+
   /**
    * The caller as the state machine sees it: empty if the caller may run this command for any user.
    *

@@ -52,17 +52,26 @@ public final class AnswerReader {
     return recorded[0];
   }
 
-  /** The recorded reply, if the request id was used for this very command. */
+  /**
+   * The recorded reply, if the request id was used for this very command; an unknown outcome if the
+   * id is too old to tell.
+   */
   public static Optional<Reply> replyTo(
       StateReader reader, String requestId, MachineCommand command, Body.Form bodies) {
-    return Optional.ofNullable(reader.get(Table.REQUESTS, Keys.request(requestId)))
-        .map(row -> RecordedReply.decode(row, bodies))
+    byte[] row = reader.get(Table.REQUESTS, Keys.request(requestId));
+    if (row == null && DatedIds.mayBeForgotten(reader, requestId)) {
+      return Optional.of(DatedIds.tooOld().reply(new Moment(0, 0, 0, ""), 0));
+    }
+    return Optional.ofNullable(row)
+        .map(found -> RecordedReply.decode(found, bodies))
         .filter(recorded -> recorded.answers(command, new CommandDigest.Maker()))
         .map(RecordedReply::reply);
   }
 
-  /** Whether the request id was used before; never for an empty one. */
+  /** Whether the request id was used before, or is too old to tell; never for an empty one. */
   public static boolean isAnswered(StateReader reader, String requestId) {
-    return !requestId.isEmpty() && reader.get(Table.REQUESTS, Keys.request(requestId)) != null;
+    return !requestId.isEmpty()
+        && (reader.get(Table.REQUESTS, Keys.request(requestId)) != null
+            || DatedIds.mayBeForgotten(reader, requestId));
   }
 }

@@ -81,8 +81,9 @@ public final class Chassis {
     clusterLife = ClusterLife.idIn(rows);
     numbering = new Numbering(rows);
     sessions = new SessionTable(rows, limits.sessionsMax());
-    requests = new RequestTable(rows, limits.requestsMax(), () -> clock);
     machine = blueprint.build(rows, numbering);
+    requests =
+        new RequestTable(rows, limits.requestsMax(), () -> clock, machine::requestRetentionMillis);
     archive = new ArchiveRules(rows);
     retention = new RetentionRules(rows, archive);
     access = new AccessRules(rows, machine, archive, retention, applied.index());
@@ -146,6 +147,7 @@ public final class Chassis {
     long nextDueMillis = runsRules ? machine.nextDueMillis() : Long.MAX_VALUE;
     numbering.endEntry();
     sessions.endEntry(moment);
+    requests.endEntry(moment);
     boolean hasEvents = access.hasEvents() || !step.audit().isEmpty();
     access.endEntry(moment);
     writeAudit(step.audit(), moment);
@@ -203,7 +205,8 @@ public final class Chassis {
         access.changedIndex(),
         machine.status(),
         clock,
-        sessions.replyIndexBytes());
+        sessions.replyIndexBytes(),
+        rows.has(Feature.LASTING_REQUEST_IDS) ? machine.requestRetentionMillis() : 0);
   }
 
   /** The last applied entry's index, term and log time, and the state hash after it. */

@@ -6,7 +6,7 @@ package io.rialto.node.machine.chassis;
  *
  * @param sessionsMax open sessions
  * @param sequenceWindow how far a sequence number may be above the lowest unanswered one
- * @param requestsMax request ids that are remembered at a time
+ * @param requestsMax short-lived request ids that are remembered at a time
  */
 public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax) {
 
@@ -19,11 +19,26 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** At the limit of sessions, the least recently used is evicted if it has been idle this long. */
   public static final long SESSION_SPARED_MILLIS = 600_000;
 
-  /** Request ids that a cluster keeps. */
+  /** Short-lived request ids that a cluster keeps: dated ones, and before format 11 all. */
   public static final int REQUESTS_MAX = 1_000_000;
 
-  /** A request id is kept this long (docs/concepts/sessions.md). */
+  /** Such an id is kept this long (docs/concepts/sessions.md). */
   public static final long REQUEST_LIFE_MILLIS = 600_000;
+
+  /** How far a new request id's date may be ahead of log time. */
+  public static final long REQUEST_DATE_SKEW_MILLIS = 60_000;
+
+  /** Any other request id is kept this long from format 11 on, unless the state machine chooses. */
+  public static final long REQUEST_RETENTION_MILLIS_DEFAULT = 30 * 86_400_000L;
+
+  /** The longest that it can choose. */
+  public static final long REQUEST_RETENTION_MILLIS_MAX = 3_650 * 86_400_000L;
+
+  /** Such ids that are kept for one account: as many as client ids. */
+  public static final int LASTING_REQUESTS_MAX = 5_000_000;
+
+  /** Those that one entry deletes: more than it can add. */
+  public static final int LASTING_REQUESTS_DELETED_MAX = 8_192;
 
   /** A longer step of log time adds only this to steady time ({@link LogClock}). */
   public static final long STEADY_STEP_MILLIS_MAX = 10_000;
@@ -34,7 +49,7 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Open sessions of one user who is not an administrator, from storage format 6 on. */
   public static final int USER_SESSIONS_MAX = 1_000;
 
-  /** Request ids kept for one such user, from format 6 on. */
+  /** Short-lived request ids kept for one such user, from format 6 on. */
   public static final int USER_REQUESTS_MAX = 250_000;
 
   /** Replies kept in the sessions of one such user, from format 6 on: two full windows. */

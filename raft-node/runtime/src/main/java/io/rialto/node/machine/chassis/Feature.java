@@ -102,7 +102,10 @@ public enum Feature {
   /** Old audit events can be deleted without an archive: see {@link RetentionRules}. */
   AUDIT_RETENTION(10),
   /** Orders and transfers that end at once share rows. */
-  RECEIPT_BLOCKS(10);
+  RECEIPT_BLOCKS(10),
+
+  /** A request id lasts for the retention of client ids, or is dated: see {@link RequestTable}. */
+  LASTING_REQUEST_IDS(11);
 
   private final int firstFormat;
 

@@ -63,6 +63,8 @@ public final class Keys {
 
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
+  private static final int REQUEST_BLOCK = 3;
+  private static final int REQUEST_COUNT = 4;
 
   private Keys() {}
 
@@ -118,7 +120,34 @@ public final class Keys {
     return new byte[] {REQUEST_BY_TIME};
   }
 
-  /** The time within such a key. */
+  /** Where they end, exclusive, and the blocks begin. */
+  static byte[] requestTimeEnd() {
+    return new byte[] {REQUEST_BLOCK};
+  }
+
+  /** A block of {@link LastingRequests}; since storage format 11. */
+  static byte[] requestBlock(long recordedAtMillis, long index, int number) {
+    byte[] key = requestTime(recordedAtMillis, index, number);
+    key[0] = REQUEST_BLOCK;
+    return key;
+  }
+
+  /** Where the blocks end, exclusive. */
+  static byte[] requestBlockEnd() {
+    return new byte[] {REQUEST_COUNT};
+  }
+
+  /** How many lasting request ids an account has; since storage format 11. */
+  public static byte[] requestCount(String account) {
+    return new RowEncoder().byte1(REQUEST_COUNT).rawText(account).toBytes();
+  }
+
+  /** The latest date among the forgotten {@link DatedIds}; since storage format 11. */
+  static byte[] requestsForgotten() {
+    return new byte[] {REQUEST_COUNT + 1};
+  }
+
+  /** The time within the key of a request by time, or of a block. */
   public static long requestTimeOf(byte[] key) {
     return new RowDecoder(key, 1).fixed8();
   }

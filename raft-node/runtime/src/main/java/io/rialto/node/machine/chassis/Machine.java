@@ -64,6 +64,14 @@ public interface Machine {
   /** A user has been created as a trader, or has become one. */
   default void traderAdded(String user) {}
 
+  /**
+   * For how long callers' own request ids last, from storage format 11 on; at least {@link
+   * ChassisLimits#REQUEST_LIFE_MILLIS}. Asked at any time, so it must be quick.
+   */
+  default long requestRetentionMillis() {
+    return ChassisLimits.REQUEST_RETENTION_MILLIS_DEFAULT;
+  }
+
   /** Asked after each entry, so it must be quick. */
   default Status status() {
     return Status.NONE;

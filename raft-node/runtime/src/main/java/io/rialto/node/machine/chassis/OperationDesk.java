@@ -1,6 +1,7 @@
 package io.rialto.node.machine.chassis;
 
 import io.rialto.node.machine.rows.RowEncoder;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -128,7 +129,7 @@ final class OperationDesk {
     if (machine.isEntryFull()) {
       return entryFull(moment);
     }
-    if (hasQuotas(actor) && sessions.isOverReplyQuota(session)) {
+    if (actor.hasQuotas(rows) && sessions.isOverReplyQuota(session)) {
       return tooManyReplies(session, lowest, moment);
     }
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
@@ -143,38 +144,30 @@ final class OperationDesk {
       int place,
       Moment moment,
       Function<String, Body> bodies) {
-    boolean isProtected = !operation.requestId().isEmpty();
-    String requestId = actor.requestId(operation.requestId());
-    RecordedReply recorded = isProtected ? decode(requests.recorded(requestId)) : null;
+    String id = operation.requestId();
+    String account = operation.command().user();
+    boolean isProtected = !id.isEmpty();
+    RecordedReply recorded = isProtected ? decode(requests.recorded(actor, id)) : null;
     if (recorded != null) {
       return recorded.answers(operation.command(), digests)
           ? again(recorded, bodies)
-          : reused("request id " + operation.requestId(), moment);
+          : reused("request id " + id, moment);
     }
     if (machine.isEntryFull()) {
       return entryFull(moment);
     }
-    if (isProtected && requests.isFull()) {
-      return tooManyRequests(moment);
-    }
-    if (isProtected && hasQuotas(actor) && requests.isOverQuota(actor.id())) {
-      return refused(
-          Outcome.OVERLOADED,
-          actor.id() + " has " + ChassisLimits.USER_REQUESTS_MAX + " request ids; use a session",
-          moment);
+    Optional<Answer> refusal =
+        isProtected ? requests.refusal(actor, id, account, moment) : Optional.empty();
+    if (refusal.isPresent()) {
+      return new Result(refusal.get().reply(moment, 0), false, null);
     }
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
     if (isProtected) {
       RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
-      requests.record(requestId, operation.command().user(), moment, place, encode(record));
+      requests.record(actor, id, account, moment, place, encode(record));
     }
     return new Result(
         reply, false, body(RecordedReply.summaryOf(operation.command(), reply), bodies));
-  }
-
-  /** Quotas change results, so they begin with storage format 6. */
-  private boolean hasQuotas(Actor actor) {
-    return !actor.isAdministrator() && rows.has(Feature.QUOTAS);
   }
 
   /** What the client has acknowledged is forgotten all the same: only that makes room. */
@@ -191,7 +184,7 @@ final class OperationDesk {
   }
 
   private Result openSession(Actor actor, Moment moment) {
-    if (hasQuotas(actor) && !sessions.makeRoomInQuota(actor.id(), moment)) {
+    if (actor.hasQuotas(rows) && !sessions.makeRoomInQuota(actor.id(), moment)) {
       return refused(
           Outcome.SESSION_LIMIT,
           actor.id() + " has " + ChassisLimits.USER_SESSIONS_MAX + " sessions open already",
@@ -222,7 +215,7 @@ final class OperationDesk {
     if (operation.sequence() - lowest >= limits.sequenceWindow()) {
       return beyondWindow(operation.sequence(), lowest, moment);
     }
-    if (hasQuotas(actor) && sessions.isOverReplyQuota(session)) {
+    if (actor.hasQuotas(rows) && sessions.isOverReplyQuota(session)) {
       return tooManyReplies(session, lowest, moment);
     }
     Result cancelled =
@@ -304,13 +297,6 @@ final class OperationDesk {
 
   private static Result entryFull(Moment moment) {
     return refused(Outcome.OVERLOADED, "the commands before it have filled the log entry", moment);
-  }
-
-  private Result tooManyRequests(Moment moment) {
-    return refused(
-        Outcome.OVERLOADED,
-        limits.requestsMax() + " request ids are kept already; use a session",
-        moment);
   }
 
   private static Result refused(Outcome outcome, String figures, Moment moment) {

@@ -29,7 +29,8 @@ public enum Outcome {
   RULE_FAILED(4010),
   NO_VALID_QUOTE(5001),
   OVERLOADED(8002),
-  PREDECESSOR_MISSING(8004);
+  PREDECESSOR_MISSING(8004),
+  UNKNOWN_OUTCOME(9001);
 
   private static final Outcome[] ALL = values();
 

@@ -8,6 +8,7 @@ package io.rialto.node.machine.chassis;
  * @param codeDigest of the jar in force; empty if the rows hold none
  * @param accessIndex no later entry has changed a user, a login or who may come in
  * @param replyIndexBytes about the heap that this replica needs to find the sessions' replies
+ * @param requestRetentionMillis for how long callers' own request ids last; 0 before format 11
  */
 public record Standing(
     AppliedMark applied,
@@ -18,7 +19,8 @@ public record Standing(
     long accessIndex,
     Machine.Status status,
     LogClock clock,
-    long replyIndexBytes) {
+    long replyIndexBytes,
+    long requestRetentionMillis) {
 
   /** See {@link LogClock}. */
   public long steadyMillis() {

@@ -21,9 +21,9 @@ final class TableChanges {
   private final TreeMap<byte[], byte[]> changed = new TreeMap<>(Arrays::compareUnsigned);
 
   /**
-   * Takes the place of {@link #changed} in the table of client ids, unless the entry scans that.
-   * Each order or transfer looks there several times, which costs less than in a tree. Otherwise
-   * null.
+   * Takes the place of {@link #changed} in the tables of client ids and request ids, unless the
+   * entry scans them. Each command looks there several times, which costs less than in a tree.
+   * Otherwise null.
    */
   private Map<Key, byte[]> unsorted;
 
@@ -60,7 +60,7 @@ final class TableChanges {
   }
 
   private void beginUnsorted() {
-    unsorted = table == Table.CLIENT_IDS ? new LinkedHashMap<>() : null;
+    unsorted = table == Table.CLIENT_IDS || table == Table.REQUESTS ? new LinkedHashMap<>() : null;
   }
 
   private void sort() {

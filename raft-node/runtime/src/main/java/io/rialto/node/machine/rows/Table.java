@@ -35,7 +35,7 @@ public enum Table {
   SESSIONS(10),
   /** Replies that may still be asked for again, by session and log index. */
   REPLIES(11),
-  /** Replies to commands outside sessions, by request id. */
+  /** Replies to commands outside sessions, by request id; and what counts and expires them. */
   REQUESTS(12),
   /**
    * Audit events: a block for each entry that has any; the key is the log index, 8 bytes,

@@ -73,6 +73,11 @@ class FeatureTest {
   }
 
   @Test
+  void requestIdsLastFromFormat11On() {
+    assertThat(addedBy(11)).contains(Feature.LASTING_REQUEST_IDS);
+  }
+
+  @Test
   void rowsHaveAFeatureFromItsFirstFormatOn() {
     for (Feature feature : Feature.values()) {
       assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.DEVELOPMENT_FORM);

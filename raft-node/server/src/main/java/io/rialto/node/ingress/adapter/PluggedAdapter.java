@@ -165,10 +165,11 @@ public final class PluggedAdapter implements MachineAdapter {
   public Reply reply(Result result) {
     Outcome outcome = result.reply().outcome();
     Body body = result.reply().body();
-    return Replies.envelope(result)
-        .setBody(PluggedReply.replyOf(outcome, body))
-        .setReason(PluggedReply.reasonOf(outcome, body))
-        .build();
+    Reply.Builder reply = Replies.envelope(result).setBody(PluggedReply.replyOf(outcome, body));
+    if (reply.getReason().isEmpty()) {
+      reply.setReason(PluggedReply.reasonOf(outcome, body));
+    }
+    return reply.build();
   }
 
   @Override

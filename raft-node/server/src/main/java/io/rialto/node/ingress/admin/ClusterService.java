@@ -478,6 +478,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setSnapshotLogIndex(raft.snapshotIndex())
             .setLogTail(raft.tail())
             .setRowForm(standing.rowForm())
+            .setRequestIdRetentionMillis(standing.requestRetentionMillis())
             .setNewestRowForm(TargetFormat.of(standing.rowForm()))
             .setClusterLife(standing.clusterLife())
             .setBlank(node.monitor().isBlank())

@@ -2,6 +2,7 @@ package io.rialto.node.ingress.policy;
 
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.raft.NotOpenException;
@@ -41,6 +42,7 @@ record StoredReply(
       return;
     }
     recorded.ifPresentOrElse(
-        reply -> settled(new Result(reply, true, null)), () -> caller.refused(refusal));
+        reply -> settled(new Result(reply, reply.outcome() != Outcome.UNKNOWN_OUTCOME, null)),
+        () -> caller.refused(refusal));
   }
 }

@@ -291,7 +291,7 @@ class DivergenceDetectorTest {
 
   private Standing standing(long index) {
     AppliedMark mark = new AppliedMark(index, 1, nowMillis, hash(0));
-    return new Standing(mark, 1, 7, null, "", 0, null, LogClock.UNBROKEN, 0);
+    return new Standing(mark, 1, 7, null, "", 0, null, LogClock.UNBROKEN, 0, 0);
   }
 
   private static HashReport report(String node, long index, int hash) {

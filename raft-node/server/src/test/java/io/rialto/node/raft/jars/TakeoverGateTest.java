@@ -196,6 +196,7 @@ class TakeoverGateTest {
             0,
             Machine.Status.NONE,
             LogClock.UNBROKEN,
+            0,
             0);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =

@@ -45,7 +45,7 @@ public record MachineLimits(
   public static final int RESERVE_MARGIN_PERCENT = 5;
 
   /** The orders and transfers that are kept of one account. */
-  public static final int CLIENT_IDS_MAX = 5_000_000;
+  public static final int CLIENT_IDS_MAX = ChassisLimits.LASTING_REQUESTS_MAX;
 
   /** Under next-price fills: the symbols in which one account has open orders. */
   public static final int ORDER_SYMBOLS_MAX = 25;
@@ -110,12 +110,13 @@ public record MachineLimits(
   /** The actions since a deposit among which its take-back looks for a reset of the account. */
   public static final int ACTIONS_SEARCHED_MAX = 20_000;
 
-  public static final long RETENTION_MILLIS_DEFAULT = 30 * 86_400_000L;
+  public static final long RETENTION_MILLIS_DEFAULT =
+      ChassisLimits.REQUEST_RETENTION_MILLIS_DEFAULT;
 
-  /** No less than a request id lasts, which the retries of the SDKs rely on. */
+  /** No less than a short-lived request id lasts, which the retries of the SDKs rely on. */
   public static final long RETENTION_MILLIS_MIN = ChassisLimits.REQUEST_LIFE_MILLIS;
 
-  public static final long RETENTION_MILLIS_MAX = 3_650 * 86_400_000L;
+  public static final long RETENTION_MILLIS_MAX = ChassisLimits.REQUEST_RETENTION_MILLIS_MAX;
 
   /** Orders and transfers that one entry deletes at the end of their retention. */
   public static final int RECEIPTS_DELETED_MAX = 4_096;

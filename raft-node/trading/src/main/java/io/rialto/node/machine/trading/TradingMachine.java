@@ -145,6 +145,11 @@ public final class TradingMachine implements Machine {
   }
 
   @Override
+  public long requestRetentionMillis() {
+    return parts.settings().rules().getClientIdRetentionMillis();
+  }
+
+  @Override
   public TradingStatus status() {
     return new TradingStatus(
         symbols.isExchange(),
