@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Looks for a run's commands in the audit log, by their numbers. */
@@ -68,9 +69,29 @@ final class LogSearch {
             doubled == 0 ? "each is in the audit log once" : count(doubled) + " are duplicated"));
   }
 
-  /** What broke a rule of values was never in the log. */
+  /** Why the claims say nothing although they hold; empty if every reply came from the log. */
+  static Optional<String> doubt(List<FinishedCommand> commands) {
+    if (commands.isEmpty()) {
+      return Optional.of("no command was sent");
+    }
+    List<FinishedCommand> unlogged =
+        commands.stream()
+            .filter(command -> command.isAnswered() && !mustBeLogged(command))
+            .toList();
+    return unlogged.stream()
+        .findFirst()
+        .map(
+            first ->
+                "%s of %s commands were rejected before they reached the log, the first with %s"
+                    .formatted(
+                        count(unlogged.size()),
+                        count(commands.size()),
+                        first.result().reply().getCode()));
+  }
+
+  /** A node can reject a command without the log, but it cannot apply one. */
   private static boolean mustBeLogged(FinishedCommand command) {
-    return command.isAnswered() && command.result().reply().getLogIndex() > 0;
+    return isDone(command) || (command.isAnswered() && command.result().reply().getLogIndex() > 0);
   }
 
   private static boolean isDone(FinishedCommand command) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -52,9 +53,15 @@ final class Proof {
    * and have been looked for.
    *
    * @param rate commands a second
+   * @throws IOException if there is no verdict, as when the commands did not reach the log
    */
   List<Claim> run(int count, double rate, BooleanSupplier isStopped)
       throws IOException, InterruptedException {
+    if (ask(new HashSet<>(endpoints), 0).values().stream().anyMatch(NodeStatus::hasMachine)) {
+      throw new IOException(
+          "this test sends trading commands, and the cluster runs a custom state machine. Test"
+              + " that with `rialto chaos --machine JAR`");
+    }
     long firstNumber = 1 + (System.currentTimeMillis() / 1_000 % RUNS) * NUMBERS_A_RUN;
     long before = logIndex();
     try (WorkloadSource source = new CashWorkload(firstNumber, count, isStopped)) {
@@ -67,6 +74,10 @@ final class Proof {
     search.read(new ByteArrayInputStream(xml.toByteArray()));
     List<Claim> claims = new ArrayList<>(search.judge(finished));
     claims.add(replicas(after));
+    Optional<String> doubt = LogSearch.doubt(finished);
+    if (doubt.isPresent() && claims.stream().allMatch(Claim::holds)) {
+      throw new IOException("there is no verdict: " + doubt.get());
+    }
     return claims;
   }
 

@@ -37,10 +37,10 @@ import tools.jackson.databind.node.ObjectNode;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:no command was lost or duplicated",
+      "0:every command is in the audit log once",
       "1:a command was lost, duplicated or not answered",
       "2:invalid options, or no cluster",
-      "3:the run could not be completed; there is no verdict",
+      "3:the run could not be completed, or its commands did not reach the log; there is no verdict",
       "130:stopped by Ctrl-C"
     })
 public final class ProveVerb implements Callable<Integer> {

@@ -77,6 +77,24 @@ class LogSearchTest {
   }
 
   @Test
+  void aCommandThatWasRejectedBeforeTheLogLeavesNoVerdict() {
+    FinishedCommand logged = answered(1, CommandResult.Kind.REJECTED);
+
+    assertThat(LogSearch.doubt(List.of(logged))).isEmpty();
+    assertThat(LogSearch.doubt(List.of(logged, answered(0, CommandResult.Kind.REJECTED))))
+        .get()
+        .asString()
+        .startsWith("1 of 2 commands were rejected before they reached the log");
+    assertThat(LogSearch.doubt(List.of())).contains("no command was sent");
+  }
+
+  @Test
+  void aCommandThatWasDoneWithoutALogIndexIsLost() throws AuditLogException {
+    assertThat(judged(List.of(answered(0, CommandResult.Kind.DONE))))
+        .containsExactly(true, false, true);
+  }
+
+  @Test
   void whatHasNoAnswerIsSaid() throws AuditLogException {
     assertThat(judged(List.of(answered(1, CommandResult.Kind.UNKNOWN)), event("userCommand", 1)))
         .containsExactly(false, true, true);
