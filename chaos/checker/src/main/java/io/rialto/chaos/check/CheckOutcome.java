@@ -52,11 +52,12 @@ public record CheckOutcome(
       long auditLogs,
       long elapsedMillis) {}
 
-  /** The same for a caller who takes a gap in the coverage for a failure. */
-  public CheckOutcome requiringCoverage() {
-    return judgement == Judgement.PASS && !coverage.gaps().isEmpty()
-        ? new CheckOutcome(Judgement.FAIL, figures, findings, violations, doubts, coverage)
-        : this;
+  /** With the coverage judged too: a gap that is not among these makes a pass unknown. */
+  public CheckOutcome requiringCoverage(AllowedGaps allowed) {
+    Coverage judged = coverage.allowing(allowed);
+    boolean isOpen = judgement == Judgement.PASS && !judged.openGaps().isEmpty();
+    return new CheckOutcome(
+        isOpen ? Judgement.UNKNOWN : judgement, figures, findings, violations, doubts, judged);
   }
 
   /** How many commands were acknowledged and are gone. */

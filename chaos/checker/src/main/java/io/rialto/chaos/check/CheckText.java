@@ -65,16 +65,16 @@ public final class CheckText {
     return switch (outcome.judgement()) {
       case PASS -> "PASS: one service that keeps the rules can have done all this";
       case FAIL ->
-          outcome.violationCount() == 0
-              ? "FAIL: no violation was found, but the coverage has gaps"
-              : String.format(
-                  Locale.ROOT,
-                  "FAIL: %,d violations, %,d commands lost, %,d doubled",
-                  outcome.violationCount(),
-                  outcome.lost(),
-                  outcome.duplicated());
+          String.format(
+              Locale.ROOT,
+              "FAIL: %,d violations, %,d commands lost, %,d doubled",
+              outcome.violationCount(),
+              outcome.lost(),
+              outcome.duplicated());
       case UNKNOWN ->
-          "UNKNOWN: no violation was found, but part of the history could not be checked";
+          outcome.doubts().isEmpty()
+              ? "UNKNOWN: no violation was found, but the coverage has gaps"
+              : "UNKNOWN: no violation was found, but part of the history could not be checked";
     };
   }
 

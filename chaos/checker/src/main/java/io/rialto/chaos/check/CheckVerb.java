@@ -2,11 +2,13 @@ package io.rialto.chaos.check;
 
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
+import io.rialto.machine.plugin.MachineJar;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +32,9 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:pass",
-      "1:fail: violations were found, or gaps with --require-coverage",
+      "1:fail: violations were found",
       "2:invalid options, or no readable history",
-      "3:unknown: no violation was found, but the check is incomplete; this is not a" + " pass"
+      "3:unknown: no violation was found, but the check is incomplete or the coverage has a gap; this is not a pass"
     })
 public final class CheckVerb implements Callable<Integer> {
 
@@ -53,10 +55,7 @@ public final class CheckVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
-  @Option(
-      names = "--require-coverage",
-      description = "Fail if a method, a field of its request or a wait was not exercised.")
-  private boolean requiresCoverage;
+  @Mixin private GapOptions gaps;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -65,8 +64,10 @@ public final class CheckVerb implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      CheckOutcome found = HistoryCheck.check(file(), machine.jar());
-      CheckOutcome outcome = requiresCoverage ? found.requiringCoverage() : found;
+      Optional<MachineJar> jar = machine.jar();
+      AllowedGaps allowed = gaps.allowed();
+      allowed.requireKnown(jar.map(MachineJar::contract));
+      CheckOutcome outcome = HistoryCheck.check(file(), jar).requiringCoverage(allowed);
       out.print(json ? CheckText.json(outcome) + System.lineSeparator() : CheckText.text(outcome));
       out.flush();
       return switch (outcome.judgement()) {

@@ -8,10 +8,37 @@ import java.util.Map;
  * has reached.
  *
  * @param methods those that were called or should have been, in the order of their schema
- * @param gaps what was not exercised, in words
+ * @param gaps what was not exercised
  * @param notInLoad trading's methods that this load leaves out, and which are therefore no gaps
  */
-public record Coverage(List<Method> methods, List<String> gaps, List<String> notInLoad) {
+public record Coverage(List<Method> methods, List<Gap> gaps, List<String> notInLoad) {
+
+  /**
+   * Something that the load should have exercised, and did not.
+   *
+   * @param name such as {@code Put} or {@code Put.if_revision}; the same in every run
+   * @param isAllowed whether the user has accepted it, so that it does not prevent a pass
+   */
+  public record Gap(String name, String text, boolean isAllowed) {
+    Gap(String name, String text) {
+      this(name, text, false);
+    }
+  }
+
+  /** The gaps that prevent a pass. */
+  public List<Gap> openGaps() {
+    return gaps.stream().filter(gap -> !gap.isAllowed()).toList();
+  }
+
+  /** The same with these gaps accepted. */
+  public Coverage allowing(AllowedGaps allowed) {
+    return new Coverage(
+        methods,
+        gaps.stream()
+            .map(gap -> new Gap(gap.name(), gap.text(), allowed.contains(gap.name())))
+            .toList(),
+        notInLoad);
+  }
 
   /**
    * The calls of one method.

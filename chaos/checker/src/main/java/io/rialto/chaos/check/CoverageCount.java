@@ -2,6 +2,7 @@ package io.rialto.chaos.check;
 
 import io.rialto.chaos.history.Call;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.calls.CallsProto;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
@@ -11,12 +12,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the {@link Coverage} of a history from the calls and answers that its clients saw. */
 final class CoverageCount {
   private static final String SUMMARY = "Summary";
 
   private CoverageCount() {}
+
+  static Coverage of(HistoryContents history, Optional<MachineJar> machine) {
+    return machine.isPresent()
+        ? ofCustom(history.operations, machine.get().contract(), machine.get().canWait())
+        : ofTrading(history.operations, history.began == null ? List.of() : history.began.load());
+  }
 
   /**
    * Of a custom state machine, all of whose methods and fields should be exercised.
@@ -28,10 +36,7 @@ final class CoverageCount {
     Map<String, Contract.Method> methods = new HashMap<>();
     for (Contract.Method method : contract.methods()) {
       methods.put(typeOf(method), method);
-      counts.put(
-          typeOf(method),
-          new MethodCount(
-              method.name(), FieldCondition.of(method.request().getDescriptorForType())));
+      counts.put(typeOf(method), countOf(method));
     }
     for (Operation operation : operations) {
       MachineCall call = callOf(operation);
@@ -42,10 +47,13 @@ final class CoverageCount {
       }
     }
     List<Coverage.Method> counted = counts.values().stream().map(MethodCount::method).toList();
-    List<String> gaps = new ArrayList<>();
+    List<Coverage.Gap> gaps = new ArrayList<>();
     counts.values().forEach(count -> gaps.addAll(count.gaps()));
     if (canWait && counted.stream().allMatch(method -> method.waits().asked() == 0)) {
-      gaps.add("no query waited or was woken: the model's nextWaitMillis asked for no wait");
+      gaps.add(
+          new Coverage.Gap(
+              MethodCount.WAITS,
+              "no query waited or was woken: the model's nextWaitMillis asked for no wait"));
     }
     return new Coverage(counted, gaps, List.of());
   }
@@ -64,7 +72,7 @@ final class CoverageCount {
       }
     }
     List<Coverage.Method> methods = new ArrayList<>();
-    List<String> gaps = new ArrayList<>();
+    List<Coverage.Gap> gaps = new ArrayList<>();
     List<String> notInLoad = new ArrayList<>();
     for (MethodCount count : counts.values()) {
       Coverage.Method method = count.method();
@@ -76,6 +84,29 @@ final class CoverageCount {
       }
     }
     return new Coverage(methods, gaps, notInLoad);
+  }
+
+  /** Those that the gaps of a custom state machine can have, or else those of trading. */
+  static List<String> gapNames(Optional<Contract> custom) {
+    if (custom.isEmpty()) {
+      return tradingMethods().values().stream()
+          .flatMap(count -> count.gapNames().stream())
+          .toList();
+    }
+    List<String> names = new ArrayList<>();
+    for (Contract.Method method : custom.get().methods()) {
+      names.addAll(countOf(method).gapNames());
+      if (method.isQuery()) {
+        names.add(method.name() + "." + MethodCount.WAITS);
+      }
+    }
+    names.add(MethodCount.WAITS);
+    return names;
+  }
+
+  private static MethodCount countOf(Contract.Method method) {
+    return new MethodCount(
+        method.name(), FieldCondition.of(method.request().getDescriptorForType()));
   }
 
   /** By {@link #tradingKeyOf}. */

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A {@link Coverage} for people and for programs (docs/reference/json.md). */
 public final class CoverageText {
@@ -97,13 +99,24 @@ public final class CoverageText {
   /** What belongs next to a verdict; several lines, each ended, or none. */
   public static String gaps(Coverage coverage) {
     return coverage.gaps().stream()
-        .map(gap -> "  NOT COVERED: " + gap + System.lineSeparator())
+        .map(gap -> "  NOT COVERED: " + line(gap) + System.lineSeparator())
         .collect(Collectors.joining());
   }
 
-  /** One object, whose fields are the components of the records. */
+  /** What is missing, and whether it is accepted or how it can be. */
+  public static String line(Coverage.Gap gap) {
+    return gap.text()
+        + (gap.isAllowed() ? " (allowed)" : " (--allow-gap " + gap.name() + " accepts this)");
+  }
+
+  /** One object. Released scripts read {@code gaps} as sentences, so the names stand apart. */
   public static JsonNode json(Coverage coverage) {
-    return Json.MAPPER.valueToTree(coverage);
+    ObjectNode json = Json.MAPPER.valueToTree(coverage);
+    ArrayNode texts = json.putArray("gaps");
+    coverage.gaps().forEach(gap -> texts.add(gap.text()));
+    ArrayNode open = json.putArray("openGaps");
+    coverage.openGaps().forEach(gap -> open.add(gap.name()));
+    return json;
   }
 
   private static String count(long number) {

@@ -12,10 +12,11 @@ import java.util.function.Predicate;
  * A condition on one field of a request. One method often has several behaviors, which its fields
  * select: a compare-and-set is a put that names a revision.
  *
+ * @param name that of its gap, below the method's
  * @param isExpected false for a default value that is set explicitly, which may well be one that
  *     never succeeds
  */
-record FieldCondition(String text, boolean isExpected, Predicate<Message> test) {
+record FieldCondition(String name, String text, boolean isExpected, Predicate<Message> test) {
 
   /** Those of a type of request: its own fields first, then those of the messages in them. */
   static List<FieldCondition> of(Descriptor request) {
@@ -46,10 +47,11 @@ record FieldCondition(String text, boolean isExpected, Predicate<Message> test) 
     String name = field.getName();
     if (field.isRepeated()) {
       return List.of(
-          new FieldCondition(name, true, request -> request.getRepeatedFieldCount(field) > 0));
+          new FieldCondition(
+              name, name, true, request -> request.getRepeatedFieldCount(field) > 0));
     }
     if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-      return List.of(new FieldCondition(name, true, request -> request.hasField(field)));
+      return List.of(new FieldCondition(name, name, true, request -> request.hasField(field)));
     }
     Object unset = field.getDefaultValue();
     List<FieldCondition> conditions = new ArrayList<>();
@@ -63,6 +65,7 @@ record FieldCondition(String text, boolean isExpected, Predicate<Message> test) 
     } else {
       conditions.add(
           new FieldCondition(
+              name,
               name + " != " + shown(field, unset),
               true,
               request -> !request.getField(field).equals(unset)));
@@ -75,6 +78,7 @@ record FieldCondition(String text, boolean isExpected, Predicate<Message> test) 
 
   private static FieldCondition equalTo(FieldDescriptor field, Object value, boolean isExpected) {
     return new FieldCondition(
+        field.getName() + "." + shown(field, value),
         field.getName() + " = " + shown(field, value),
         isExpected,
         request -> request.hasField(field) && request.getField(field).equals(value));
@@ -89,6 +93,7 @@ record FieldCondition(String text, boolean isExpected, Predicate<Message> test) 
 
   private FieldCondition within(FieldDescriptor outer) {
     return new FieldCondition(
+        outer.getName() + "." + name,
         outer.getName() + "." + text,
         isExpected,
         request -> test.test((Message) request.getField(outer)));

@@ -63,6 +63,11 @@ public final class HistoryCheck {
     return new HistoryCheck(file, settledPerEntryMax, Optional.empty()).run();
   }
 
+  /** What a history has exercised so far. It may still be being written. */
+  public static Coverage coverage(Path file, Optional<MachineJar> machine) throws IOException {
+    return CoverageCount.of(HistoryContents.read(file), machine);
+  }
+
   private CheckOutcome run() throws IOException {
     history = HistoryContents.read(file);
     logs = new AuditLogs(history.audits, file);
@@ -209,15 +214,12 @@ public final class HistoryCheck {
             logs.count(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
     return new CheckOutcome(
-        judgement, figures, findings, violations(), List.copyOf(doubts), coverage());
-  }
-
-  private Coverage coverage() {
-    return machine.isPresent()
-        ? CoverageCount.ofCustom(
-            history.operations, machine.get().contract(), machine.get().canWait())
-        : CoverageCount.ofTrading(
-            history.operations, history.began == null ? List.of() : history.began.load());
+        judgement,
+        figures,
+        findings,
+        violations(),
+        List.copyOf(doubts),
+        CoverageCount.of(history, machine));
   }
 
   /** The first of each kind; those that name a command say what was called and answered too. */

@@ -1,6 +1,7 @@
 package io.rialto.chaos.check;
 
 import com.google.protobuf.Message;
+import io.rialto.chaos.check.Coverage.Gap;
 import io.rialto.chaos.history.Answer;
 import io.rialto.chaos.history.Call;
 import java.util.ArrayList;
@@ -12,6 +13,9 @@ import java.util.Optional;
 
 /** Counts the calls of one method, and says what they leave unexercised. Not thread-safe. */
 final class MethodCount {
+  /** Names the gap of a method's waits, and by itself that no query was asked to wait. */
+  static final String WAITS = "waits";
+
   private final String name;
   private final OutcomeCount all = new OutcomeCount();
   private final Map<FieldCondition, OutcomeCount> cases = new LinkedHashMap<>();
@@ -57,25 +61,46 @@ final class MethodCount {
     return new Coverage.Method(name, total, shown, new Coverage.Waits(asked, held, woken));
   }
 
+  /** Those that its gaps can have. */
+  List<String> gapNames() {
+    List<String> names = new ArrayList<>(List.of(name));
+    cases.keySet().stream()
+        .filter(FieldCondition::isExpected)
+        .map(this::nameOf)
+        .forEach(names::add);
+    return names;
+  }
+
+  private String nameOf(FieldCondition condition) {
+    return name + "." + condition.name();
+  }
+
   /** A gap of the whole method stands for those of its fields and waits. */
-  List<String> gaps() {
-    List<String> gaps = new ArrayList<>();
-    gap(name, all.outcomes()).ifPresent(gaps::add);
-    if (!gaps.isEmpty()) {
-      return gaps;
+  List<Gap> gaps() {
+    Optional<String> whole = gap(name, all.outcomes());
+    if (whole.isPresent()) {
+      return List.of(new Gap(name, whole.get()));
     }
+    List<Gap> gaps = new ArrayList<>();
     cases.forEach(
         (condition, count) -> {
           if (condition.isExpected()) {
-            gap(name + " with " + condition.text(), count.outcomes()).ifPresent(gaps::add);
+            gap(name + " with " + condition.text(), count.outcomes())
+                .ifPresent(text -> gaps.add(new Gap(nameOf(condition), text)));
           }
         });
-    if (asked > 0 && held == 0) {
-      gaps.add(format("%s never waited: 0 of %,d calls that were willing to", name, asked));
-    } else if (held > 0 && woken == 0) {
-      gaps.add(format("%s was never woken: 0 of %,d waits", name, held));
-    }
+    waitGap().ifPresent(text -> gaps.add(new Gap(name + "." + WAITS, text)));
     return gaps;
+  }
+
+  private Optional<String> waitGap() {
+    if (asked > 0 && held == 0) {
+      return Optional.of(
+          format("%s never waited: 0 of %,d calls that were willing to", name, asked));
+    }
+    return held > 0 && woken == 0
+        ? Optional.of(format("%s was never woken: 0 of %,d waits", name, held))
+        : Optional.empty();
   }
 
   /** A load that guesses a revision or a token is right now and then, which exercises little. */

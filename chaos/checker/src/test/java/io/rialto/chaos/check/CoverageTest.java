@@ -1,6 +1,7 @@
 package io.rialto.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
@@ -26,10 +27,13 @@ import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Trading's typed calls also stand in for the schema of a custom state machine. */
 class CoverageTest {
+  private static final Contract CONTRACT =
+      Contract.of("orders", CallsProto.getDescriptor().findServiceByName("TradingCalls"));
   private static final Message PLAIN = PlaceOrderRequest.newBuilder().setSymbol("A").build();
   private static final Message PRICED =
       PlaceOrderRequest.newBuilder().setSymbol("A").setPriceCents(5).build();
@@ -42,7 +46,7 @@ class CoverageTest {
   void methodsThatNeverSucceededOrWereNeverCalledAreGaps() {
     calls(2, CancelOrderRequest.getDefaultInstance(), "NO_SUCH_ORDER");
 
-    assertThat(custom(false).gaps())
+    assertThat(gaps(custom(false)))
         .contains("PlaceOrder was never called", "CancelOrder never succeeded: 0 of 2 calls")
         .noneMatch(gap -> gap.contains(" with "));
   }
@@ -52,7 +56,7 @@ class CoverageTest {
     calls(50, PLAIN, "");
     calls(200, PRICED, "CONFLICT");
 
-    assertThat(custom(false).gaps())
+    assertThat(gaps(custom(false)))
         .contains(
             "PlaceOrder with price_cents != 0 never succeeded: 0 of 200 calls",
             "PlaceOrder with shares != 0 was never called");
@@ -69,11 +73,11 @@ class CoverageTest {
     calls(50, PLAIN, "");
     calls(198, PRICED, "CONFLICT");
     calls(1, PRICED, "");
-    assertThat(custom(false).gaps())
+    assertThat(gaps(custom(false)))
         .contains("PlaceOrder with price_cents != 0 hardly ever succeeded: 1 of 199 calls");
 
     calls(1, PRICED, "");
-    assertThat(custom(false).gaps()).noneMatch(gap -> gap.contains("PlaceOrder with price_cents"));
+    assertThat(gaps(custom(false))).noneMatch(gap -> gap.contains("PlaceOrder with price_cents"));
   }
 
   @Test
@@ -97,7 +101,7 @@ class CoverageTest {
 
     Coverage coverage = CoverageCount.ofTrading(operations, List.of("BUY", "PlaceOrder"));
 
-    assertThat(coverage.gaps()).containsExactly("BUY was never called");
+    assertThat(gaps(coverage)).containsExactly("BUY was never called");
     assertThat(coverage.notInLoad())
         .contains("SELL", "SetRules")
         .doesNotContain("BUY", "PlaceOrder");
@@ -118,19 +122,19 @@ class CoverageTest {
 
   @Test
   void aServiceThatCanWaitNeedsAQueryThatWaitsAndIsWoken() {
-    assertThat(custom(false).gaps()).doesNotContain(NO_WAIT);
-    assertThat(custom(true).gaps()).contains(NO_WAIT);
+    assertThat(gaps(custom(false))).doesNotContain(NO_WAIT);
+    assertThat(gaps(custom(true))).contains(NO_WAIT);
 
     waits(QueryReply.newBuilder());
-    assertThat(custom(true).gaps())
+    assertThat(gaps(custom(true)))
         .contains("GetOrder never waited: 0 of 1 calls that were willing to")
         .doesNotContain(NO_WAIT);
 
     waits(QueryReply.newBuilder().setAwaitedAtLogIndex(4).setTimedOut(true));
-    assertThat(custom(true).gaps()).contains("GetOrder was never woken: 0 of 1 waits");
+    assertThat(gaps(custom(true))).contains("GetOrder was never woken: 0 of 1 waits");
 
     waits(QueryReply.newBuilder().setAwaitedAtLogIndex(4).setWoken(true));
-    assertThat(custom(true).gaps()).noneMatch(gap -> gap.matches("GetOrder.*(waited|woken).*"));
+    assertThat(gaps(custom(true))).noneMatch(gap -> gap.matches("GetOrder.*(waited|woken).*"));
     assertThat(method(custom(true), "GetOrder").waits()).isEqualTo(new Coverage.Waits(3, 2, 1));
   }
 
@@ -149,6 +153,45 @@ class CoverageTest {
         .containsExactly("dependency");
     assertThat(met(OrderReply.newBuilder().setOrder(Order.newBuilder().setId("3")).build()))
         .containsExactly("order", "order.id != \"\"");
+  }
+
+  @Test
+  void aGapIsAcceptedByItsNameOrByThatOfItsMethod() {
+    calls(50, PLAIN, "");
+
+    assertThat(open())
+        .contains("CancelOrder", "PlaceOrder.price_cents", "PlaceOrder.shares", "waits");
+    assertThat(open("PlaceOrder.shares", "waits"))
+        .contains("PlaceOrder.price_cents")
+        .doesNotContain("PlaceOrder.shares", "waits");
+    assertThat(open("PlaceOrder"))
+        .contains("CancelOrder")
+        .noneMatch(name -> name.startsWith("PlaceOrder"));
+    assertThat(open("CancelOrder.id", "Cancel")).contains("CancelOrder");
+    assertThat(custom(true).allowing(new AllowedGaps(List.of(), true)).openGaps()).isEmpty();
+  }
+
+  @Test
+  void onlyANameThatAGapCanHaveIsAccepted() {
+    calls(50, PLAIN, "");
+    waits(QueryReply.newBuilder());
+    assertThat(open()).contains("GetOrder.waits");
+
+    new AllowedGaps(open(), false).requireKnown(Optional.of(CONTRACT));
+    new AllowedGaps(List.of("BUY", "CorrectRanking"), false).requireKnown(Optional.empty());
+    assertThatThrownBy(
+            () -> new AllowedGaps(List.of("Place"), false).requireKnown(Optional.of(CONTRACT)))
+        .hasMessageContainingAll("--allow-gap Place names no gap", "PlaceOrder.shares");
+  }
+
+  private List<String> open(String... allowed) {
+    return custom(true).allowing(new AllowedGaps(List.of(allowed), false)).openGaps().stream()
+        .map(Coverage.Gap::name)
+        .toList();
+  }
+
+  private static List<String> gaps(Coverage coverage) {
+    return coverage.gaps().stream().map(Coverage.Gap::text).toList();
   }
 
   private static List<String> met(Message request) {
@@ -189,10 +232,7 @@ class CoverageTest {
   }
 
   private Coverage custom(boolean canWait) {
-    return CoverageCount.ofCustom(
-        operations,
-        Contract.of("orders", CallsProto.getDescriptor().findServiceByName("TradingCalls")),
-        canWait);
+    return CoverageCount.ofCustom(operations, CONTRACT, canWait);
   }
 
   private static Coverage.Method method(Coverage coverage, String name) {

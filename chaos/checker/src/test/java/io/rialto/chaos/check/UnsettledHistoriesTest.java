@@ -7,6 +7,8 @@ import io.rialto.chaos.history.Call;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,6 +17,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** What cannot be judged is not passed, and the outcome says why. */
 @Tag("full")
@@ -24,6 +29,40 @@ class UnsettledHistoriesTest {
 
   @TempDir private Path folder;
   private final WrittenRun run = WrittenRun.generate(5, 4, OPERATIONS);
+
+  @ParameterizedTest
+  @CsvSource({
+    "--json, 3",
+    "--require-coverage, 3",
+    "--allow-gap=BUY, 3",
+    "--allow-gap=SetRules, 0",
+    "--no-require-coverage, 0",
+    "--allow-gap=SetRule, 2"
+  })
+  void aGapLeavesTheVerdictUnknownUnlessItIsAccepted(String option, int exitCode)
+      throws IOException {
+    run.records.replaceAll(
+        line ->
+            line instanceof HistoryRecord.RunBegan began
+                ? new HistoryRecord.RunBegan(
+                    began.nanos(),
+                    began.formatVersion(),
+                    began.startedMillis(),
+                    began.seed(),
+                    began.nodes(),
+                    began.simulatedQuotes(),
+                    began.operationsMin(),
+                    List.of("SetRules"))
+                : line);
+    run.check(folder);
+    StringWriter said = new StringWriter();
+    CommandLine check =
+        new CommandLine(new CheckVerb())
+            .setOut(new PrintWriter(said))
+            .setErr(new PrintWriter(said));
+
+    assertThat(check.execute(option, folder.toString())).as("%s", said).isEqualTo(exitCode);
+  }
 
   @Test
   void anUnknownOutcomeThatIsNeitherResolvedNorInTheLogIsOpen() throws IOException {

@@ -15,7 +15,10 @@ record CoverageSection(Coverage coverage) {
     }
     StringBuilder html = new StringBuilder("<p><b>Not covered:</b></p>\n");
     html.append("<ul>\n");
-    coverage.gaps().forEach(gap -> html.append("<li>").append(escaped(gap)).append("</li>\n"));
+    coverage
+        .gaps()
+        .forEach(
+            gap -> html.append("<li>").append(escaped(CoverageText.line(gap))).append("</li>\n"));
     return html.append("</ul>\n").toString();
   }
 

@@ -73,11 +73,11 @@ public final class ReportPage {
   private String headline() {
     return switch (report.judgement()) {
       case PASS -> "Nothing was lost, nothing was doubled.";
-      case FAIL ->
-          report.failsOnlyForGaps()
+      case FAIL -> "A guarantee was violated.";
+      case UNKNOWN ->
+          report.lacksOnlyCoverage()
               ? "Nothing bad was seen, but the coverage has gaps."
-              : "A guarantee was violated.";
-      case UNKNOWN -> "Nothing bad was seen, and that is not enough.";
+              : "Nothing bad was seen, and that is not enough.";
     };
   }
 

@@ -146,9 +146,11 @@ public record RunReport(
     return Math.max(0, leaderTerms.size() - 1);
   }
 
-  /** Whether it has failed without a violation, because it had to cover everything. */
-  public boolean failsOnlyForGaps() {
-    return judgement == Judgement.FAIL && violations.isEmpty();
+  /** Whether the verdict is unknown although every claim holds, for a gap in the coverage. */
+  public boolean lacksOnlyCoverage() {
+    return judgement == Judgement.UNKNOWN
+        && claims.stream().allMatch(Claim::holds)
+        && !coverage.openGaps().isEmpty();
   }
 
   /** How many different kinds of faults there were. */

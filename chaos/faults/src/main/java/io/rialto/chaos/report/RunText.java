@@ -72,11 +72,11 @@ public final class RunText {
   private static String words(RunReport report) {
     return switch (report.judgement()) {
       case PASS -> "PASS: nothing was lost, nothing was doubled.";
-      case FAIL ->
-          report.failsOnlyForGaps()
-              ? "FAIL: nothing bad was seen, but the coverage has gaps."
-              : "FAIL: a guarantee was violated.";
-      case UNKNOWN -> "UNKNOWN: nothing bad was seen, and that is not enough.";
+      case FAIL -> "FAIL: a guarantee was violated.";
+      case UNKNOWN ->
+          report.lacksOnlyCoverage()
+              ? "UNKNOWN: nothing bad was seen, but the coverage has gaps."
+              : "UNKNOWN: nothing bad was seen, and that is not enough.";
     };
   }
 

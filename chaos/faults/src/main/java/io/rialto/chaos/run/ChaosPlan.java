@@ -1,5 +1,6 @@
 package io.rialto.chaos.run;
 
+import io.rialto.chaos.check.AllowedGaps;
 import io.rialto.chaos.cluster.ClusterKind;
 import io.rialto.machine.plugin.MachineJar;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param keep whether the nodes' data are kept too
  * @param machine whose model says what is sent and what is right; empty for trading
  * @param quota with one, the run ends as soon as it is met, and {@code seconds} is only its limit
- * @param requiresCoverage whether a gap in the coverage fails the run
+ * @param allowedGaps the gaps in the coverage despite which the run can pass
  */
 public record ChaosPlan(
     Scenario scenario,
@@ -27,9 +28,9 @@ public record ChaosPlan(
     boolean keep,
     Optional<MachineJar> machine,
     Optional<Quota> quota,
-    boolean requiresCoverage) {
+    AllowedGaps allowedGaps) {
 
-  /** Of a run that only names the gaps in its coverage. */
+  /** Of a run that must cover everything. */
   public ChaosPlan(
       Scenario scenario,
       int seconds,
@@ -40,7 +41,8 @@ public record ChaosPlan(
       boolean keep,
       Optional<MachineJar> machine,
       Optional<Quota> quota) {
-    this(scenario, seconds, seed, cluster, nodes, directory, keep, machine, quota, false);
+    this(
+        scenario, seconds, seed, cluster, nodes, directory, keep, machine, quota, AllowedGaps.NONE);
   }
 
   /** Of trading. */
@@ -75,6 +77,7 @@ public record ChaosPlan(
       throw new IllegalArgumentException(scenario.word() + " needs --cluster processes");
     }
     machine.ifPresent(MachineJar::newModel);
+    allowedGaps.requireKnown(machine.map(MachineJar::contract));
     directory = directory.toAbsolutePath().normalize();
   }
 
@@ -119,8 +122,9 @@ public record ChaosPlan(
       command.append(" --nodes ").append(nodes);
     }
     machine.ifPresent(jar -> command.append(" --machine ").append(jar.path()));
-    if (requiresCoverage) {
-      command.append(" --require-coverage");
+    allowedGaps.names().forEach(name -> command.append(" --allow-gap ").append(name));
+    if (allowedGaps.isAll()) {
+      command.append(" --no-require-coverage");
     }
     return command.toString();
   }

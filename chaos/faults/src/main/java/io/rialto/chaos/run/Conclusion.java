@@ -92,12 +92,7 @@ final class Conclusion {
         checked.judgement() == Judgement.PASS
             && seen.isPresent()
             && claims.stream().allMatch(Claim::holds);
-    if (!whole) {
-      return Judgement.UNKNOWN;
-    }
-    return plan.requiresCoverage()
-        ? checked.outcome().requiringCoverage().judgement()
-        : Judgement.PASS;
+    return whole ? Judgement.PASS : Judgement.UNKNOWN;
   }
 
   private Optional<Claim> replicas() {

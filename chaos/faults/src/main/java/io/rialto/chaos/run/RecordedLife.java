@@ -95,14 +95,16 @@ final class RecordedLife {
               !plan.scenario().hasHttpPrices(),
               plan.required().operations(),
               Wishes.tradingMethods(plan)));
-      RunFigures figures = load(history);
+      RunFigures figures = load(history, file);
       screen.event("reading all balances, hashes and audit logs");
       Optional<FinalLook.Seen> seen = look(history, directory);
       history.write(new HistoryRecord.RunEnded(history.nanos(), problems.inShort()));
       history.close();
       screen.event("checking the history");
       CheckedHistory checked =
-          new CheckedHistory(HistoryCheck.check(file, plan.machine()), plan.machine().isEmpty());
+          new CheckedHistory(
+              HistoryCheck.check(file, plan.machine()).requiringCoverage(plan.allowedGaps()),
+              plan.machine().isEmpty());
 
       RunReport report =
           new Conclusion(plan, figures, problems.all(), seen, checked)
@@ -132,7 +134,8 @@ final class RecordedLife {
   }
 
   /** Runs the workload and injects faults until the quota is met or the time is over. */
-  private RunFigures load(HistoryWriter history) throws IOException, InterruptedException {
+  private RunFigures load(HistoryWriter history, Path file)
+      throws IOException, InterruptedException {
     long start = System.nanoTime();
     LoadRecorder recorder = new LoadRecorder(start, plan.seconds());
     RunFaults runFaults = new RunFaults(history);
@@ -169,6 +172,14 @@ final class RecordedLife {
           () -> show(recorder, runFaults, start), every, every, TimeUnit.MILLISECONDS);
       Schedule schedule = new Schedule(offers, plan.scenario().atOnceMax(), plan.seed());
       breakThings(schedule, intervals, health, runFaults, workload, recorder);
+      if (!problems.any()) {
+        new Overtime(plan, end.ending(), screen::event)
+            .await(
+                () -> {
+                  workload.check();
+                  return HistoryCheck.coverage(file, plan.machine());
+                });
+      }
       long stop = System.nanoTime();
       workload.stopSending();
       boolean settled = workload.settle();

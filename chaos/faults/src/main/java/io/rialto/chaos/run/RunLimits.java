@@ -85,6 +85,9 @@ public final class RunLimits {
   /** One command in so many has an order id, shares or a limit, if its kind takes any. */
   static final int COMMANDS_PER_TERMS = 3;
 
+  /** Of the commands that begin a sale, one in so many names a stock that the user holds. */
+  static final int SALES_PER_HELD_STOCK = 2;
+
   /** One command in so many is an order, a cancel or a transfer. */
   static final int COMMANDS_PER_CALL = 5;
 
@@ -145,6 +148,15 @@ public final class RunLimits {
 
   /** How long the last answers and resolutions may take when all is whole. */
   static final Duration SETTLE_MAX = Duration.ofSeconds(60);
+
+  /** How long trading's load may go on to close a gap: several rounds of a contest, all late. */
+  static final Duration TRADING_OVERTIME_MAX = Duration.ofSeconds(180);
+
+  /** The same for a custom model, which may never close it. */
+  static final Duration MODEL_OVERTIME_MAX = Duration.ofSeconds(30);
+
+  /** The pause between two counts of the coverage then. The history is flushed as often. */
+  static final Duration COUNT_EVERY = Duration.ofSeconds(1);
 
   /** How long a run that was told to end may take for that. */
   static final Duration EARLY_END_MAX = Duration.ofMinutes(4);

@@ -37,6 +37,7 @@ final class TradingWishes implements Wishes {
   private final Random random;
   private final boolean hasTickers;
   private final CallWishes calls;
+  private final SaleWishes sales;
 
   /** The latest command with a symbol, whose user and symbol the next call takes. */
   private Command latest;
@@ -51,6 +52,7 @@ final class TradingWishes implements Wishes {
                 RunLimits.USERS, WorkloadLimits.COMMANDS_MAX, seed, RunLimits.SYMBOLS));
     this.random = random;
     this.calls = new CallWishes(random);
+    this.sales = new SaleWishes(random);
     this.hasTickers = hasTickers;
   }
 
@@ -65,6 +67,8 @@ final class TradingWishes implements Wishes {
     if (hasTickers) {
       command = HttpPrices.withTicker(command, random);
     }
+    command =
+        sales.aimed(command, seen.getOrDefault(command.getUser(), Summary.getDefaultInstance()));
     if (!command.getSymbol().isEmpty()) {
       latest = command;
     }

@@ -21,15 +21,20 @@ class CoverageReportTest {
         .containsPattern("Put +5,000 +4,160 +9  831 CONFLICT")
         .containsPattern("  with if_revision != 0 +831 +0 +0  831 CONFLICT")
         .contains("Not part of this load, and so not checked: SplitSymbol.")
-        .containsPattern("PASS: .*\\R  NOT COVERED: " + GAP);
+        .containsPattern("PASS: .*\\R  NOT COVERED: " + GAP)
+        .contains(GAP + " (--allow-gap Put.if_revision accepts this)");
   }
 
   @Test
   void thePageNamesTheGapsInItsHeader() throws IOException {
     assertThat(ReportPage.html(Reports.passed()))
         .containsSubsequence("<header", GAP, "</header>", "Outcomes by method", "831 CONFLICT");
-    assertThat(new CoverageSection(new Coverage(List.of(), List.of("<i>"), List.of())).gaps())
-        .contains("&lt;i&gt;");
+    assertThat(
+            new CoverageSection(
+                    new Coverage(
+                        List.of(), List.of(new Coverage.Gap("Put", "<i>", true)), List.of()))
+                .gaps())
+        .contains("&lt;i&gt; (allowed)");
   }
 
   @Test
@@ -45,12 +50,12 @@ class CoverageReportTest {
             "outcomes":{"calls":831,"succeeded":0,"rejected":{"CONFLICT":831},"noResult":0}}],\
             "waits":{"asked":0,"held":0,"woken":0}}],\
             "gaps":["Put with if_revision != 0 never succeeded: 0 of 831 calls"],\
-            "notInLoad":["SplitSymbol"]}""");
+            "notInLoad":["SplitSymbol"],"openGaps":["Put.if_revision"]}""");
   }
 
   @Test
-  void aFailureForGapsAloneClaimsNoViolation() throws IOException {
-    RunReport report = Reports.report(Judgement.FAIL, List.of(), List.of(), 0);
+  void aVerdictThatIsUnknownForGapsAloneSaysSo() throws IOException {
+    RunReport report = Reports.report(Judgement.UNKNOWN, List.of(), List.of(), 0);
 
     assertThat(List.of(text(report), ReportPage.html(report)))
         .allSatisfy(

@@ -35,7 +35,11 @@ final class Reports {
                           "if_revision != 0",
                           new Coverage.Outcomes(831, 0, Map.of("CONFLICT", 831L), 0))),
                   new Coverage.Waits(0, 0, 0))),
-          List.of("Put with if_revision != 0 never succeeded: 0 of 831 calls"),
+          List.of(
+              new Coverage.Gap(
+                  "Put.if_revision",
+                  "Put with if_revision != 0 never succeeded: 0 of 831 calls",
+                  false)),
           List.of("SplitSymbol"));
 
   private Reports() {}

@@ -58,7 +58,7 @@ class WakeUpCheckTest {
   @Test
   void onlyAServiceThatImplementsAwaitsNeedsAWait() throws IOException {
     assertThat(check(0, QueryReply.newBuilder().setLogIndex(9)).coverage().gaps())
-        .anyMatch(gap -> gap.startsWith("no query waited"));
+        .anyMatch(gap -> gap.text().startsWith("no query waited"));
     assertThat(BuiltPrograms.find().machine("bookstore").canWait()).isFalse();
   }
 

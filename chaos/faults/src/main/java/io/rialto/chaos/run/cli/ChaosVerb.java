@@ -2,6 +2,7 @@ package io.rialto.chaos.run.cli;
 
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.check.GapOptions;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.cluster.ClusterKind;
 import io.rialto.chaos.report.ReportJson;
@@ -54,8 +55,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:pass: every guarantee held, and the run did enough to show it",
-      "1:fail: a guarantee was violated, or --require-coverage found a gap; or the verdict is"
-          + " unknown, which is not a pass",
+      "1:fail: a guarantee was violated; or the verdict is unknown, as with a gap in the coverage, which is not a pass",
       "2:invalid options",
       "3:the run could not be completed; there is no verdict"
     })
@@ -117,10 +117,7 @@ public final class ChaosVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
-  @Option(
-      names = "--require-coverage",
-      description = "Fail if a method, a field of its request or a wait was not exercised.")
-  private boolean requiresCoverage;
+  @Mixin private GapOptions gaps;
 
   @Option(names = "--keep", description = "Also keep the nodes' data.")
   private boolean keep;
@@ -193,7 +190,7 @@ public final class ChaosVerb implements Callable<Integer> {
         keep,
         machine.jar(),
         Optional.empty(),
-        requiresCoverage);
+        gaps.allowed());
   }
 
   private ClusterKind clusterKind() {
