@@ -130,11 +130,12 @@ class ClusterScenariosTest {
     cluster.checkDeposits();
   }
 
-  @Test
-  void aSingleNodeWithoutItsSegmentDoesNotStartEmpty() throws IOException {
+  @ParameterizedTest
+  @EnumSource(names = {"FLIPPED_BIT", "MISSING_SEGMENT"})
+  void aSingleNodeDoesNotStartWithoutAnFsyncedEntry(Host.Damage damage) throws IOException {
     cluster = new TestCluster(1);
     TestNode node = cluster.awaitLeader();
-    node.damage(Host.Damage.MISSING_SEGMENT);
+    node.damage(damage);
     node.expectHalt(ExitCode.LOG_DAMAGED);
 
     assertThat(
@@ -144,7 +145,7 @@ class ClusterScenariosTest {
                 .damage())
         .singleElement()
         .asString()
-        .contains("lost fsynced entries: 0 to ");
+        .contains("lost fsynced entries: ");
     node.start();
 
     assertThat(node.hasHalted()).isTrue();

@@ -115,13 +115,13 @@ final class LogRecovery {
   }
 
   /**
-   * A sole voter can recover nothing, so it goes on only if at most one fsynced entry is gone. What
-   * a power cut tears lies after the recorded end.
+   * A sole voter can recover nothing, so it goes on only if no entry is gone that it knows was
+   * fsynced. What a power cut tears lies after the recorded end.
    */
   void requireAtMostTorn(TermIndex snapshot) throws LogDamagedException {
     long end = Math.max(lastIndex(), snapshot.getIndex());
     long recorded = recordedEnd.orElse(end);
-    if (recorded != LogEnd.UNKNOWN && recorded > end + 1) {
+    if (recorded != LogEnd.UNKNOWN && recorded > end) {
       throw new LogDamagedException(
           directory, missing(recordedEnd, end).orElseThrow() + ", and no other voter has a copy");
     }

@@ -146,10 +146,7 @@ public final class LogScan {
     }
     if (torn) {
       LOG.warn(
-          "{} is torn at byte {}, after entry {}, and is truncated there",
-          segment.file(),
-          scan.end(),
-          scan.lastIndex());
+          "{} is torn at byte {}, after entry {}", segment.file(), scan.end(), scan.lastIndex());
     }
     return new Found(
         scan.lastIndex(), torn ? scan.bytesBehind() : 0, scan.lastEntry(), scan.lastOfMachine());

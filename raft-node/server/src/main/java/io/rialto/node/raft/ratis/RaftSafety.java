@@ -41,6 +41,7 @@ public final class RaftSafety implements PatchListener, Closeable {
 
   private final PatchContext context = new PatchContext(this);
   private final LogEnd end;
+  private final Path dataDirectory;
   private final Path group;
   private final ChangeRecords changes;
   private final VoteFloor votes;
@@ -58,6 +59,7 @@ public final class RaftSafety implements PatchListener, Closeable {
   public RaftSafety(Path dataDirectory, Path group, FailStop failStop) throws IOException {
     Patch.requireAll();
     this.failStop = failStop;
+    this.dataDirectory = dataDirectory;
     this.group = group;
     end = new LogEnd(group, () -> context.configuration().entry().isPresent());
     recovery = new LogRecovery(group, end.read());
@@ -110,11 +112,7 @@ public final class RaftSafety implements PatchListener, Closeable {
   public void recoverLog(String nodeId, RaftStorage storage, SnapshotInfo newest)
       throws IOException {
     TermIndex snapshot = newest == null ? TermIndex.INITIAL_VALUE : newest.getTermIndex();
-    if (context
-        .configuration()
-        .entry()
-        .map(StoredReplica::voters)
-        .equals(Optional.of(List.of(nodeId)))) {
+    if (isSoleVoter(nodeId, Math.max(recovery.lastIndex(), snapshot.getIndex()))) {
       recovery.requireAtMostTorn(snapshot);
     }
     changes.open();
@@ -124,6 +122,13 @@ public final class RaftSafety implements PatchListener, Closeable {
       enterTerm(term, storage);
     }
     end.open(recovery.repair(snapshot));
+  }
+
+  /** A node below its floor is passing through old configurations, and others have its entries. */
+  private boolean isSoleVoter(String nodeId, long lastIndex) throws IOException {
+    Optional<List<String>> voters = context.configuration().entry().map(StoredReplica::voters);
+    return voters.equals(Optional.of(List.of(nodeId)))
+        && StoredReplica.floorIndex(dataDirectory) <= Math.max(0, lastIndex);
   }
 
   /** Ratis starts from its own copy of the term, but writes the file without a durable rename. */

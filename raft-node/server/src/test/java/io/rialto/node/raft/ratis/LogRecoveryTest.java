@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("P1")
@@ -70,19 +71,21 @@ class LogRecoveryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 3})
-  void aSoleVoterThatHasLostSeveralFsyncedEntriesDoesNotStart(int tornBytes) throws IOException {
+  @CsvSource({"0, 6, 6", "3, 6, 6", "0, 7, 6 to 7", "3, 7, 6 to 7"})
+  void aSoleVoterThatHasLostAnFsyncedEntryDoesNotStart(int tornBytes, long recordedEnd, String lost)
+      throws IOException {
     zeroFrom(offsets.get(6) + tornBytes);
-    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(7));
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(recordedEnd));
 
     assertThatThrownBy(() -> recovery.requireAtMostTorn(NO_SNAPSHOT))
         .isInstanceOf(LogDamagedException.class)
-        .hasMessageContaining("lost fsynced entries: 6 to 7");
+        .hasMessageContaining("lost fsynced entries: " + lost + ",")
+        .hasMessageContaining("cluster recover");
   }
 
-  /** After a power cut the record lags or is exact. With 6, the last fsynced entry is damaged. */
+  /** After a power cut the record lags or is exact. */
   @ParameterizedTest
-  @ValueSource(longs = {2, 5, 6})
+  @ValueSource(longs = {2, 5})
   void aSoleVoterStartsAfterATornWriteOfSeveralEntries(long recordedEnd) throws IOException {
     zeroFrom(offsets.get(6) + 3);
     LogRecovery recovery = new LogRecovery(group, OptionalLong.of(recordedEnd));
