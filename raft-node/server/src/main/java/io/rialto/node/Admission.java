@@ -15,6 +15,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Moves;
 import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.RunningMark;
 import io.rialto.node.ops.TakenId;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
@@ -24,6 +25,7 @@ import io.rialto.node.repair.Restart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,7 @@ final class Admission {
   private final Bootstrap bootstrap;
   private final MovedStart moved;
   private final boolean isMoving;
+  private final boolean hasNewAddress;
   private final IdChange ids;
   private final JoinRequester voter;
   private final ReplicaRequester replica;
@@ -60,10 +63,12 @@ final class Admission {
     resources.register(bootstrap::close);
     moved = new MovedStart(membership, options.join(), transport);
     resources.register(moved::close);
+    boolean isAsked = options.moveTo(membership.nodeId()).isPresent();
+    hasNewAddress = MovedStart.hasNewAddress(membership, isAsked);
     isMoving =
         !kind.waitsForOthers()
             && !membership.isReadReplica()
-            && MovedStart.isDue(membership, options.moveTo(membership.nodeId()).isPresent());
+            && MovedStart.isDue(membership, isAsked);
     if (isMoving) {
       moved.begin();
     }
@@ -132,12 +137,14 @@ final class Admission {
   }
 
   /** Asks the voters of the stored configuration, or of the options if there is none. */
-  private boolean awaitMove() throws IOException, InterruptedException {
+  private boolean awaitMove() throws IOException, InterruptedException, ForeignDirectoryException {
     Path group = StoredReplica.group(path, membership.clusterId());
     List<Member> stored = StoredReplica.otherVoters(group, membership);
     boolean isSole = stored.isEmpty() && StoredReplica.hasOnlyVoter(group, membership.nodeId());
     List<Member> others = stored.isEmpty() && !isSole ? membership.others() : stored;
-    return moved.await(others, isSole, raft.storage().voteFloor()::raise);
+    Optional<RunningMark> arrived =
+        hasNewAddress ? Optional.of(new RunningMark(path)) : Optional.empty();
+    return moved.await(others, isSole, raft.storage().voteFloor()::raise, arrived);
   }
 
   /** A node that was never admitted has not moved, so another one has joined under its id. */

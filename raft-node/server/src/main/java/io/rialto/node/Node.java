@@ -16,6 +16,7 @@ import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.RunningMark;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.ratis.floor.VoteFloor;
 import io.rialto.node.repair.Restart;
@@ -50,6 +51,7 @@ public final class Node implements AutoCloseable {
   private final FailStop failStop;
   private final StartKind kind;
   private final RaftNode raft;
+  private final RunningMark running;
   private final Admission admission;
   private final ClusterService status;
   private final Ingress ingress;
@@ -115,6 +117,7 @@ public final class Node implements AutoCloseable {
     if (isFirstStart) {
       floor.riskDataLossWithout(options.riskDataLossWithout());
     }
+    running = new RunningMark(directory.path());
     admission = new Admission(kind, raft, directory, options, restart, resources);
 
     status =
@@ -216,6 +219,7 @@ public final class Node implements AutoCloseable {
 
   private void startParts() throws IOException {
     repair.startingRatis();
+    running.set();
     raft.start();
     diskGuard.start();
     scrubber.start();
@@ -275,6 +279,7 @@ public final class Node implements AutoCloseable {
       LeadershipTransfer.beforeStop(raft, ingress, membership.otherIds());
       ingress.close();
       raft.close();
+      running.clear();
     } catch (IOException e) {
       LOG.warn("Ratis did not close cleanly; the log is safe on disk", e);
     }

@@ -211,6 +211,27 @@ class MemberMovesTest {
   }
 
   @Test
+  void aSingleNodeDoesNotMoveWithACopyOfItsRunningSelfUntilTheMarkIsDeleted() throws IOException {
+    found("n1");
+    Path mark = cluster.directoryOf("n1").resolve("RUNNING");
+    Path copied = Files.copy(mark, work.resolve("copied"));
+    cluster.stop("n1");
+    Files.move(copied, mark);
+    cluster.moveTo("n1");
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> cluster.start("n1"))
+          .rootCause()
+          .hasMessageContainingAll("was not stopped cleanly", mark.toString());
+      cluster.stop("n1");
+    }
+
+    Files.delete(mark);
+    cluster.start("n1");
+    deposit();
+  }
+
+  @Test
   void aSingleMoverWaitsForALeaderAlthoughAQuorumHasItsNewAddress() {
     found("n1", "n2", "n3");
     cluster.stopAll();

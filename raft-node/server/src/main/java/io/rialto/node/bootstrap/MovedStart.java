@@ -2,10 +2,12 @@ package io.rialto.node.bootstrap;
 
 import io.grpc.ManagedChannel;
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Moves;
+import io.rialto.node.ops.RunningMark;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
@@ -66,11 +68,16 @@ public final class MovedStart implements AutoCloseable {
    */
   public static boolean isDue(Membership membership, boolean isAsked) {
     Moves moves = membership.moves();
-    Member self = membership.self();
     return moves.wasDamaged()
-        || moves.home().map(home -> !home.raft().equals(self.raft())).orElse(isAsked)
-        || moves.lacksFloor(self.id())
+        || hasNewAddress(membership, isAsked)
+        || moves.lacksFloor(membership.nodeId())
         || !isWhereRecorded(membership);
+  }
+
+  /** Whether the directory last took part elsewhere; {@code isAsked} as for {@link #isDue}. */
+  public static boolean hasNewAddress(Membership membership, boolean isAsked) {
+    Member self = membership.self();
+    return membership.moves().home().map(home -> !home.raft().equals(self.raft())).orElse(isAsked);
   }
 
   private static boolean isWhereRecorded(Membership membership) {
@@ -90,10 +97,13 @@ public final class MovedStart implements AutoCloseable {
    *
    * @param others the other voters, as the directory has them
    * @param isSole whether the directory has this node as the only voter
+   * @param arrived the directory's mark, if it has come here from another address
    * @return false if the node is stopped before
+   * @throws ForeignDirectoryException if it has nobody to ask, and may be a running node's copy
    */
-  public boolean await(List<Member> others, boolean isSole, FloorStore floors)
-      throws InterruptedException, IOException {
+  public boolean await(
+      List<Member> others, boolean isSole, FloorStore floors, Optional<RunningMark> arrived)
+      throws InterruptedException, IOException, ForeignDirectoryException {
     this.isSole = isSole;
     others.forEach(this::meet);
     // A joined node's list is from its join, and may have only voters that were removed since.
@@ -111,6 +121,9 @@ public final class MovedStart implements AutoCloseable {
     peers.disconnect();
     if (isClosed) {
       return false;
+    }
+    if (asked.isEmpty() && arrived.isPresent()) {
+      arrived.get().requireCleanStop(self.id());
     }
     moves.settle(self);
     isWaiting = false;

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public enum DataFile {
   IDENTITY("identity.properties", FIXED),
   NODE_LOCK("node.lock"),
+  RUNNING("RUNNING"),
   JOINED("joined.properties", FIXED),
   QUOTE_KEYS("quote-keys"),
   ADMISSION("admission", FIXED),

@@ -2,6 +2,8 @@ package io.rialto.node.raft.safety;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
@@ -47,6 +49,12 @@ final class MoveOrders {
   }
 
   void readdress(WholeNode node) {
+    if (cluster.voters().equals(List.of(node))) {
+      // Every stop here is a crash. The operator knows that the directory is no copy.
+      node.damage(
+          "the deletion of its mark",
+          () -> DurableFiles.delete(DataFile.RUNNING.in(node.disk.directory())));
+    }
     moving.add(node);
     unrecorded.add(node);
     node.address = cluster.newAddress();
