@@ -156,6 +156,7 @@ def test_the_check_fails_where_there_is_nothing_to_check(tmp_path: Path) -> None
         (["--url", "example.org"], "is not a public https:// URL"),
         (["--git-url", "https://me:secret@example.org/r.git"], "is not a public https:// URL"),
         (["--pypi-name", "../a"], "is not a project name"),
+        (["--pypi-name", "Rialto"], "is an unrelated project"),
         (["now"], "unrecognized arguments"),
     ],
 )

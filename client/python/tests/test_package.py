@@ -26,6 +26,7 @@ def test_the_package_holds_all_that_the_client_needs_and_builds_without_gnu_sed(
     sed.write_text(f'#!/bin/sh\ncase " $* " in *" -i "*) exit 1 ;; esac\nexec {shutil.which("sed")} "$@"\n')
     sed.chmod(0o755)
     wheel = build_wheel(PROJECT, tmp_path, f"{tmp_path}{os.pathsep}{os.environ['PATH']}")
+    assert wheel.name.startswith("rialto_trading_client-")
     assert "rialto/py.typed" in zipfile.ZipFile(wheel).namelist()
     imports = [sys.executable, "-c", "import rialto; print(rialto.__file__)"]
     environment = {**os.environ, "PYTHONPATH": str(wheel)}
