@@ -2,6 +2,7 @@ package io.rialto.node;
 
 import com.google.common.io.Closer;
 import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.bootstrap.BootstrapPermit;
 import io.rialto.node.bootstrap.IdChange;
 import io.rialto.node.bootstrap.JoinMark;
 import io.rialto.node.bootstrap.JoinRequester;
@@ -37,6 +38,7 @@ final class Admission {
   private final RaftNode raft;
   private final Path path;
   private final Membership membership;
+  private final BootstrapPermit permit;
   private final Bootstrap bootstrap;
   private final MovedStart moved;
   private final boolean isMoving;
@@ -59,7 +61,8 @@ final class Admission {
     membership = directory.membership();
     Transport transport = directory.transport();
     var self = MemberProtos.of(membership.self());
-    bootstrap = new Bootstrap(membership, options.without(), options.join(), transport);
+    permit = new BootstrapPermit(options.bootstrap(), path);
+    bootstrap = new Bootstrap(membership, permit, options.without(), options.join(), transport);
     resources.register(bootstrap::close);
     moved = new MovedStart(membership, options.join(), transport);
     resources.register(moved::close);
@@ -183,7 +186,8 @@ final class Admission {
   }
 
   /** To be called once Ratis runs; returns at once. */
-  void started() {
+  void started() throws IOException {
+    permit.expire();
     bootstrap.started(() -> hasDataAndNoLeader() || isForsakenReplica());
     switch (kind.membershipStep()) {
       case HALT_IF_REMOVED -> raft.haltLaterIfRemoved();

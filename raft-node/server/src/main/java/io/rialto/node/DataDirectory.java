@@ -71,7 +71,10 @@ record DataDirectory(
       PrivateFiles.createDirectory(path);
       DiskGuard.requireRoom(options.diskThresholds(), DiskGuard.Disk.of(path));
       boolean mayBeEmpty =
-          options.bootstrap() || joined.isPresent() || RestartRepair.isRebuilding(path);
+          options.bootstrap()
+              || options.rejoins()
+              || joined.isPresent()
+              || RestartRepair.isRebuilding(path);
       String storedId = joined.isPresent() ? joining.storedId(joined.get()) : membership.nodeId();
       Identity identity = Identity.claim(path, membership.clusterId(), storedId, mayBeEmpty);
       resources.register(DirectoryAccess.lock(path, membership.clusterId()));

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node without a log from taking part until that can cost nothing that was acknowledged:
- * when all members are empty, or when it has a {@link Floor}. And lets a node that has data say so
- * when it is left alone with it.
+ * when all members are empty and it has a {@link BootstrapPermit}, or when it has a {@link Floor}.
+ * And lets a node that has data say so when it is left alone with it.
  *
  * <p>A node that joins gets a floor too. It may be a voter that has lost its log, or have the id
  * and address of a former one.
@@ -43,6 +43,7 @@ public final class Bootstrap implements AutoCloseable {
   private static final String JOINING = "joining: no leader answers";
 
   private final Membership membership;
+  private final BootstrapPermit permit;
   private final List<String> joinEndpoints;
   private final String nodeId;
   private final boolean isNewcomer;
@@ -65,10 +66,12 @@ public final class Bootstrap implements AutoCloseable {
    */
   public Bootstrap(
       Membership membership,
+      BootstrapPermit permit,
       Set<String> neverHeldData,
       List<String> joinEndpoints,
       Transport transport) {
     this.membership = membership;
+    this.permit = permit;
     this.joinEndpoints = joinEndpoints;
     this.nodeId = membership.nodeId();
     this.isNewcomer = membership.isNewcomer();
@@ -103,9 +106,17 @@ public final class Bootstrap implements AutoCloseable {
     Map<String, Optional<NodeStatus>> statuses = peers.statuses();
     MemberSurvey survey = survey(statuses, Disk.BLANK);
     if (survey.isNewCluster() && !isNewcomer) {
+      if (!permit.isGiven()) {
+        reason = permit.refusal();
+        return false;
+      }
       LOG.info("no member holds data: a new cluster begins");
       membership.cluster().beginFounding();
       return true;
+    }
+    if (!survey.members(Disk.HOLDS_DATA).isEmpty()) {
+      // Kept, it would begin a cluster if those members lost their data later.
+      permit.expire();
     }
     MemberIncarnations incarnations = MemberIncarnations.of(statuses, membership.cluster());
     if (incarnations.objection().isPresent()) {

@@ -28,6 +28,7 @@ public enum DataFile {
   ADMISSION("admission", FIXED),
   ADDRESSES("addresses"),
   HAS_ADDRESSES("has-addresses"),
+  BOOTSTRAP_SIGNAL("bootstrap.signal"),
 
   LIVE("live", SET_ASIDE),
   LIVE_POINTER("live/<group>/LIVE"),

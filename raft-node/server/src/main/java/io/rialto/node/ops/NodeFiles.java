@@ -12,11 +12,15 @@ import java.util.stream.Stream;
 /** What is in a node's data directory, as far as its identity is concerned. */
 public record NodeFiles(Path directory) {
 
-  /** Nothing but what mkfs, a killed write or the first step of a join leaves, or no directory. */
+  /**
+   * Nothing but a bootstrap signal and what mkfs, a killed write or the first step of a join
+   * leaves, or no directory.
+   */
   public boolean isEmpty() throws IOException {
     return children(directory).stream()
         .filter(child -> !DurableFiles.isTemporary(child))
         .filter(child -> !child.endsWith(DataFile.JOINING.fileName()))
+        .filter(child -> !child.endsWith(DataFile.BOOTSTRAP_SIGNAL.fileName()))
         .allMatch(child -> child.endsWith("lost+found") && Files.isDirectory(child));
   }
 

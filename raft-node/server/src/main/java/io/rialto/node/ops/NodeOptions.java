@@ -120,6 +120,14 @@ public final class NodeOptions {
   private boolean bootstrap;
 
   @Option(
+      names = "--rejoin",
+      description =
+          "Allow an empty data directory, to catch up from the other members. Unlike --bootstrap,"
+              + " it can stay for all starts: a new cluster begins only if the directory holds the"
+              + " file bootstrap.signal. RIALTO_REJOIN=true does the same.")
+  private boolean rejoins;
+
+  @Option(
       names = "--without",
       split = ",",
       paramLabel = "ID",
@@ -415,6 +423,11 @@ public final class NodeOptions {
 
   public boolean bootstrap() {
     return bootstrap;
+  }
+
+  /** The variable lets the Helm chart run an image whose release lacks the option. */
+  public boolean rejoins() {
+    return rejoins || "true".equals(System.getenv("RIALTO_REJOIN"));
   }
 
   /**

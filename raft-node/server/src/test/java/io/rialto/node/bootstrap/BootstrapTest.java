@@ -26,6 +26,8 @@ import io.rialto.proto.cluster.StatusRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,6 +59,8 @@ class BootstrapTest {
           .build();
 
   private final List<Floor> floors = new CopyOnWriteArrayList<>();
+  @TempDir Path data;
+  private boolean hasBootstrapOption = true;
   private boolean isNewcomer;
   private List<String> joinEndpoints = List.of();
   private final List<Other> others = new ArrayList<>();
@@ -85,6 +90,20 @@ class BootstrapTest {
     late.status = BLANK;
 
     assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void aSignalThatMeetsAClusterDoesNotOutlastIt() throws Exception {
+    hasBootstrapOption = false;
+    Files.createFile(data.resolve("bootstrap.signal"));
+    Other last = new Other("n3", WITH_DATA);
+    CompletableFuture<Boolean> started = start(new Other("n2", BLANK), last);
+    awaitReason("n3 holds data of this cluster");
+
+    last.status = BLANK;
+
+    awaitReason("this node begins no cluster by itself");
+    assertThat(started).isNotDone();
   }
 
   @Test
@@ -384,7 +403,13 @@ class BootstrapTest {
         isNewcomer
             ? Membership.ofNewcomer("c1", all.get(0), all.subList(1, all.size()))
             : new Membership("c1", "n1", all);
-    bootstrap = new Bootstrap(membership, Set.of(), joinEndpoints, Transport.plainText());
+    bootstrap =
+        new Bootstrap(
+            membership,
+            new BootstrapPermit(hasBootstrapOption, data),
+            Set.of(),
+            joinEndpoints,
+            Transport.plainText());
   }
 
   /** Another member: silent while it has no status. */
