@@ -73,6 +73,11 @@ class ContestServerIT {
           .doesNotContain("#login=", "your-key");
       String secrets = "-e '#login=' -e your-key /var/lib/rialto/contest";
       assertThat(host.run(ROOT, "grep -rl " + secrets).words()).isEmpty();
+
+      host.ok(ROOT, "mv /var/lib/rialto /var/lib/unmounted");
+      assertThat(host.run(ROOT, "systemctl start rialto-contest").exitCode()).isNotZero();
+      assertThat(host.ok(ROOT, "journalctl -u rialto-contest")).contains("has had a contest");
+      host.ok(ROOT, "test ! -e /var/lib/rialto/contest");
     }
   }
 

@@ -79,7 +79,8 @@ class DebianFirstStartIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "echo --symbols exchange >>node.conf", "dpkg --remove rialto"})
-  void anUpgradeKeepsTheOptionsThatWereAConffile(String meanwhile) throws Exception {
+  void anUpgradeKeepsTheOptionsThatWereAConffileOnceTheyLackBootstrap(String meanwhile)
+      throws Exception {
     host.ok(
         ROOT,
         """
@@ -92,6 +93,10 @@ class DebianFirstStartIT {
         dpkg --install /old.deb
         """);
     host.ok(ROOT, "cd /etc/rialto && " + meanwhile);
+    Box.Ended refused = host.run(ROOT, INSTALL);
+    assertThat(refused.words()).contains("Replace that option with @" + FIRST_START);
+    assertThat(refused.exitCode()).isNotZero();
+    host.ok(ROOT, "sed -i 's|--bootstrap|@%s|' /etc/rialto/node.conf".formatted(FIRST_START));
     String options = host.ok(ROOT, "cat /etc/rialto/node.conf");
 
     host.ok(ROOT, INSTALL);
@@ -132,6 +137,44 @@ class DebianFirstStartIT {
     host.ok(ROOT, "dpkg --remove --force-depends stand-in-jre");
     requireRefusedUpgrade("pre-depends on java25-runtime-headless");
     assertThat(host.ok(ROOT, node)).isEqualTo(upgraded);
+  }
+
+  @Test
+  void anUpgradeStopsNoServerThatWouldThenRefuseTheNetwork() throws Exception {
+    host.ok(ROOT, INSTALL);
+    // As the last release did, it serves the network without a word in its configuration.
+    host.ok(
+        ROOT,
+        """
+        set -e
+        echo --listen=0.0.0.0:7101/0.0.0.0:7001 >/etc/rialto/more.conf
+        echo '@/etc/rialto/more.conf  # --tls /etc/rialto/tls' >>/etc/rialto/node.conf
+        systemctl set-environment RIALTO_OPEN=true
+        """);
+    bootstrap();
+    host.ok(ROOT, "systemctl unset-environment RIALTO_OPEN");
+    String node = "systemctl show --property=MainPID rialto-node";
+    String before = host.ok(ROOT, node);
+
+    requireRefusedUpgrade("rialto-node serves the network without TLS (0.0.0.0:7001)");
+    // After a move, only the data directory has the address.
+    host.ok(ROOT, ": >/etc/rialto/more.conf && touch /var/lib/rialto/node/addresses");
+    requireRefusedUpgrade("rialto-node serves the network without TLS (port 7");
+    host.ok(
+        ROOT,
+        """
+        set -e
+        rm /var/lib/rialto/node/addresses
+        sed -i s/127.0.0.1:7300/0.0.0.0:7300/ /etc/rialto/quote-proxy.conf
+        systemctl enable rialto-quote-proxy
+        """);
+    requireRefusedUpgrade("rialto-quote-proxy serves the network without TLS (0.0.0.0:7300)");
+    assertThat(host.ok(ROOT, node)).isEqualTo(before);
+
+    host.ok(ROOT, "echo --listen=0.0.0.0:7101/0.0.0.0:7001 >/etc/rialto/more.conf");
+    host.ok(ROOT, "echo RIALTO_OPEN=true >>/etc/rialto/java.conf && " + INSTALL);
+    assertThat(host.ok(ROOT, node)).isNotEqualTo(before);
+    awaitOutput(host, "bash -c ': </dev/tcp/127.0.0.1/7001' && echo serving", "serving");
   }
 
   private void requireRefusedUpgrade(String reason) throws IOException, InterruptedException {
