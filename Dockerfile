@@ -13,7 +13,8 @@ COPY distribution/scripts/archives.sh /opt/rialto/scripts/
 RUN /opt/rialto/bin/make-archives
 
 # A number, so that an orchestrator can see that it is not root. Programs are root's: they are not for writing.
-RUN mkdir /data && chown 10001:10001 /data
+# A new volume takes the owner of its first mount point, which with compose.yaml is below /volumes.
+RUN mkdir -p /data /volumes/n1 /volumes/n2 /volumes/n3 && chown 10001:10001 /data /volumes/*
 USER 10001:10001
 VOLUME /data
 

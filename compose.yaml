@@ -1,6 +1,9 @@
 # Three nodes, a simulated price source with its proxy, the console, gateways behind HAProxy, and Prometheus with its dashboard,
 # on one machine (docs/operating/containers.md). Ports are published to this machine alone: everybody who reaches them may do everything.
 
+# Otherwise the volumes would be named after this file's directory, which changes with each release.
+name: rialto
+
 x-image: &image ${RIALTO_IMAGE:-rialto}
 
 # Docker applies `on-failure` to no container after a reboot, and rotates no log by default.
@@ -20,8 +23,19 @@ x-node: &node
   depends_on:
     quote-proxy:
       condition: service_healthy
+    volumes:
+      condition: service_completed_successfully
 
 services:
+  # Fails, and says what to do, if the nodes' volumes hold no cluster. For a new one: docker compose run --rm volumes init
+  volumes:
+    image: *image
+    entrypoint: /opt/rialto/bin/volumes
+    network_mode: none
+    healthcheck:
+      disable: true
+    volumes: ["n1:/volumes/n1", "n2:/volumes/n2", "n3:/volumes/n3"]
+
   quote-simulator:
     <<: *service
     image: *image
@@ -31,7 +45,7 @@ services:
     <<: *service
     image: *image
     # For real prices, put RIALTO_PRICES="--prices finnhub" and the key into .env (docs/operating/prices.md).
-    command: quote-proxy --source quote-simulator:4444 ${RIALTO_PRICES:-}
+    command: quote-proxy --open --source quote-simulator:4444 ${RIALTO_PRICES:-}
     environment:
       FINNHUB_API_KEY: ${FINNHUB_API_KEY:-}
       TWELVE_DATA_API_KEY: ${TWELVE_DATA_API_KEY:-}
@@ -43,7 +57,7 @@ services:
   n1:
     <<: *node
     command: >-
-      node --id n1 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
+      node --id n1 --rejoin --open --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:
@@ -54,7 +68,7 @@ services:
   n2:
     <<: *node
     command: >-
-      node --id n2 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
+      node --id n2 --rejoin --open --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:
@@ -65,7 +79,7 @@ services:
   n3:
     <<: *node
     command: >-
-      node --id n3 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
+      node --id n3 --rejoin --open --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:

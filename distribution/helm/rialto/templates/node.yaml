@@ -80,7 +80,6 @@ spec:
             {{- with .Values.node.clusterId }}
             - {{ print "--cluster-id=" . | quote }}
             {{- end }}
-            - --bootstrap
             - --symbols={{ .Values.node.symbols }}
             # Not the volume's root, which may hold lost+found.
             - --data=/data/node
@@ -92,7 +91,9 @@ spec:
             {{- end }}
           {{- end }}
           {{- $podName := fromYaml "{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}" }}
-          {{- include "rialto.env" (list . $podName) | nindent 10 }}
+          {{- /* Not --rejoin: an upgrade of the chart alone would stop a node whose image lacks the option. */}}
+          {{- $rejoin := dict "name" "RIALTO_REJOIN" "value" "true" }}
+          {{- include "rialto.env" (list . $podName $rejoin) | nindent 10 }}
           envFrom: {{ toJson .Values.node.envFrom }}
           ports:
             - {name: grpc, containerPort: 7001}
@@ -128,7 +129,6 @@ spec:
   selector:
     matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
 ---
-# Until the job has enabled authentication, whoever reaches a node is an administrator.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{- include "rialto.metadata" $self | nindent 2 }}

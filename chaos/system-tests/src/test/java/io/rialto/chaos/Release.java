@@ -25,11 +25,12 @@ public final class Release {
   }
 
   /** The launcher, with every program beside it. */
-  static Path launcher() throws IOException, InterruptedException {
+  public static Path launcher() throws IOException, InterruptedException {
     return build("--whole").resolve(commit() + "-whole/rialto");
   }
 
-  private static String commit() throws IOException {
+  /** Its commit in Git. */
+  public static String commit() throws IOException {
     return Files.readString(BuiltPrograms.root().resolve(".ci/release")).split(" ", 2)[0];
   }
 

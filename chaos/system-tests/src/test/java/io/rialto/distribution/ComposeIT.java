@@ -2,7 +2,6 @@ package io.rialto.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rialto.chaos.ValidatedApi;
 import io.rialto.client.cli.Json;
@@ -16,6 +15,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +51,7 @@ class ComposeIT {
 
   private static Path root;
   private static List<String> compose;
+  private static FileChannel turn;
   private static String prometheus;
 
   @BeforeAll
@@ -59,9 +60,11 @@ class ComposeIT {
     Box.assumeImage(named("Dockerfile", "FROM (\\S+)"));
     Box.assumeImage(named("compose.yaml", "image: (prom/\\S+)"));
     Box.assumeImage(named("compose.yaml", "image: (haproxy:\\S+)"));
-    compose = installedCompose();
+    compose = Compose.command();
+    turn = Compose.awaitSubnet();
     Box.buildImage(root, NAME);
     compose("down --volumes --timeout 0");
+    compose("run --rm -T volumes init");
     compose("up -d prometheus haproxy gateway " + String.join(" ", PROGRAMS));
     prometheus = published("prometheus 9090");
   }
@@ -72,6 +75,7 @@ class ComposeIT {
       Files.writeString(Path.of("target", "compose.log"), compose("logs --no-color"));
       compose("down --volumes --timeout 0");
       Box.docker("image", "rm", NAME);
+      turn.close();
     }
   }
 
@@ -212,17 +216,6 @@ class ComposeIT {
         .findFirst()
         .orElseThrow()
         .group(1);
-  }
-
-  /** The engine's plug-in, or the program of its own that Debian 12 has. */
-  private static List<String> installedCompose() throws IOException, InterruptedException {
-    if (Box.docker("compose", "version").exitCode() == 0) {
-      return List.of("docker", "compose");
-    }
-    assumeTrue(
-        Box.onThisMachine(List.of("env", "docker-compose", "version")).exitCode() == 0,
-        "Docker Compose is not installed");
-    return List.of("docker-compose");
   }
 
   private static String compose(String words) throws IOException, InterruptedException {

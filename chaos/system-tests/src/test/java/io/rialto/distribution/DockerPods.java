@@ -130,6 +130,11 @@ final class DockerPods {
     }
     container.path("args").forEach(word -> arguments.add(word.asString()));
     for (JsonNode variable : container.path("env")) {
+      if (variable.has("value")) {
+        words.add(
+            "--env=" + variable.get("name").asString() + "=" + variable.get("value").asString());
+        continue;
+      }
       assertThat(variable.at("/valueFrom/fieldRef/fieldPath").asString())
           .isEqualTo("metadata.name");
       arguments.replaceAll(word -> word.replace("$(" + variable.get("name").asString() + ")", pod));
@@ -167,14 +172,36 @@ final class DockerPods {
 
   private void writeSecret(JsonNode source, Path directory) throws IOException {
     JsonNode data = object("Secret/" + source.get("secretName").asString()).get("data");
-    for (Map.Entry<String, JsonNode> file : data.properties()) {
-      if (!source.has("items")
-          || source.get("items").findValuesAsString("key").contains(file.getKey())) {
-        Files.write(
-            directory.resolve(file.getKey()),
-            Base64.getDecoder().decode(file.getValue().asString()));
-      }
+    Map<String, String> keysByPath = new HashMap<>();
+    if (source.has("items")) {
+      source
+          .get("items")
+          .forEach(item -> keysByPath.put(item.get("path").asString(), item.get("key").asString()));
+    } else {
+      data.propertyNames().forEach(key -> keysByPath.put(key, key));
     }
+    for (Map.Entry<String, String> file : keysByPath.entrySet()) {
+      Files.write(
+          directory.resolve(file.getKey()),
+          Base64.getDecoder().decode(data.get(file.getValue()).asString()));
+    }
+  }
+
+  /** Deletes a stopped node's claim, so that its next pod gets an empty one. */
+  void loseVolume(String pod) throws IOException {
+    Files.move(folder.resolve("data-" + pod), folder.resolve("lost-" + pod + "-" + address(pod)));
+  }
+
+  /** Runs a line of shell in a pod, as {@code kubectl exec} does. */
+  void exec(String pod, String line) throws IOException, InterruptedException {
+    docker(List.of("exec", network + pod, "sh", "-c", line));
+  }
+
+  void awaitLog(String pod, String words) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(() -> assertThat(docker(List.of("logs", network + pod))).contains(words));
   }
 
   String address(String pod) {

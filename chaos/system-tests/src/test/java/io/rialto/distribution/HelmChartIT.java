@@ -212,7 +212,8 @@ class HelmChartIT {
   }
 
   @Test
-  void itsPodsTradeSurviveANodeAtANewAddressAndBackUp() throws IOException, InterruptedException {
+  void itsPodsTradeReplaceOneVolumeBackUpAndNeverBootstrapAgain()
+      throws IOException, InterruptedException {
     Box.assumeImage("eclipse-temurin:25-jre");
     Box.buildImage(root, NAME);
     pods.makeNetwork();
@@ -221,6 +222,13 @@ class HelmChartIT {
     List<String> nodes = List.of("rialto-node-0", "rialto-node-1", "rialto-node-2");
     for (String node : nodes) {
       pods.start(NODES, node);
+    }
+    String signal = "touch /data/node/bootstrap.signal";
+    assertThat(root.resolve("docs/operating/kubernetes.md")).content().contains(signal);
+    assertThat(kubernetes.ok("helm get notes rialto -n rialto --revision 1")).contains(signal);
+    for (String node : nodes) {
+      pods.awaitLog(node, "serving on");
+      pods.exec(node, signal);
     }
     nodes.forEach(node -> pods.awaitProbes(NODES, node));
     pods.complete(pods.job("authentication"), "authentication");
@@ -238,6 +246,7 @@ class HelmChartIT {
     command(token, "price", "\"QUOTE\",\"symbol\":\"AAPL\"");
 
     pods.delete("rialto-node-0");
+    pods.loseVolume("rialto-node-0");
     pods.start(NODES, "rialto-node-0");
     pods.awaitProbes(NODES, "rialto-node-0");
     pods.delete("rialto-node-1");
@@ -246,6 +255,15 @@ class HelmChartIT {
         .isEqualTo("110.00");
     assertThat(pods.complete("CronJob/rialto-backup", "backup")).contains("replayed");
     pods.complete(pods.job("authentication"), "authentication");
+
+    for (String node : nodes) {
+      pods.delete(node);
+      pods.loseVolume(node);
+    }
+    for (String node : nodes) {
+      pods.start(NODES, node);
+    }
+    nodes.forEach(node -> pods.awaitLog(node, "this node begins no cluster by itself"));
   }
 
   /** Sends it until it is done, as the manual tells clients to. */
