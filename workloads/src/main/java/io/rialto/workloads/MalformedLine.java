@@ -15,6 +15,11 @@ public record MalformedLine(long place, long number, String text, String reason,
     this(number, number, text, reason, false);
   }
 
+  /** Whether its only fault is an amount that is negative, zero or too large. */
+  public boolean isOutOfRange() {
+    return reason.endsWith(WrittenAmount.OUT_OF_RANGE);
+  }
+
   @Override
   public String toString() {
     return WorkloadLine.name(place, number) + ": " + reason + ": " + text;

@@ -164,17 +164,30 @@ public final class WorkloadParser {
               + '"'
               + (isDivided ? ": commas, semicolons or tabs separate values" : ""));
     }
-    Command command = withFields(kind, fields).setNumber(number).build();
+    Command.Builder command = Command.newBuilder().setKind(kind).setNumber(number);
+    try {
+      setFields(command, fields);
+    } catch (MalformedException fault) {
+      if (fault.getMessage().endsWith(WrittenAmount.OUT_OF_RANGE)) {
+        // A replay goes on after such an amount, so it must not hide another fault of its line.
+        requireShape(command.setAmountCents(ShapeLimits.AMOUNT_CENTS_MIN).build());
+      }
+      throw fault;
+    }
+    return CommandShape.normalise(requireShape(command.build()));
+  }
+
+  private static Command requireShape(Command command) throws MalformedException {
     Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       throw new MalformedException(fault.get());
     }
-    return CommandShape.normalise(command);
+    return command;
   }
 
-  private static Command.Builder withFields(CommandKind kind, SeparatedValues fields)
+  private static void setFields(Command.Builder command, SeparatedValues fields)
       throws MalformedException {
-    Command.Builder command = Command.newBuilder().setKind(kind);
+    CommandKind kind = command.getKind();
     switch (kind) {
       case ADD -> {
         List<String> values = take(kind, withoutEmptySymbol(fields), USER, AMOUNT);
@@ -200,7 +213,6 @@ public final class WorkloadParser {
       case COMMAND_KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new MalformedException("unknown command \"" + kind + "\"");
     }
-    return command;
   }
 
   /** A sheet with a column for symbols leaves it empty where money is added. */
@@ -316,7 +328,7 @@ public final class WorkloadParser {
     return c == ' ' || c == '\t';
   }
 
-  private static String shortened(String value) {
+  static String shortened(String value) {
     return printable(value, VALUE_SHOWN_MAX);
   }
 

@@ -2,6 +2,7 @@ package io.rialto.workloads;
 
 import io.rialto.client.cli.sheet.MalformedException;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.ShapeLimits;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,13 @@ final class WrittenAmount {
   static final String MAY_BE_ROUNDED =
       "shows no cents and may be rounded: save amounts as numbers with two decimals";
 
+  /** How the message about a number ends that is negative, zero or too large. */
+  static final String OUT_OF_RANGE =
+      "is out of range: an amount of money is "
+          + Money.format(ShapeLimits.AMOUNT_CENTS_MIN)
+          + " to "
+          + Money.format(ShapeLimits.AMOUNT_CENTS_MAX);
+
   private WrittenAmount() {}
 
   /**
@@ -41,6 +49,25 @@ final class WrittenAmount {
    * @return whole cents
    */
   static long cents(String name, String value, char separator) throws MalformedException {
+    if (value.startsWith("-")
+        && !value.startsWith("- ")
+        && isNumber(value.substring(1), separator)) {
+      throw new MalformedException(
+          name + " \"" + WorkloadParser.shortened(value) + "\" " + OUT_OF_RANGE);
+    }
+    return unsignedCents(name, value, separator);
+  }
+
+  private static boolean isNumber(String unsigned, char separator) {
+    try {
+      return unsignedCents("", unsigned, separator) > 0;
+    } catch (MalformedException fault) {
+      return fault.getMessage().endsWith(OUT_OF_RANGE);
+    }
+  }
+
+  private static long unsignedCents(String name, String value, char separator)
+      throws MalformedException {
     String written = isPlain(value) ? value : withoutFormatting(name, value);
     try {
       return Money.parseCents(written.indexOf(',') < 0 ? written : withDecimalPoint(written));

@@ -67,7 +67,7 @@ class ReplayVerbTest {
     assertThat(json.get("answered").asInt()).isEqualTo(3);
     assertThat(json.at("/dump/events").asInt()).isEqualTo(1);
     assertThat(error.toString())
-        .contains("malformed line 2: amount \"-5\" is not an amount", "[2] ADD,alice,-5");
+        .contains("malformed line 2: amount \"-5\" is out of range", "[2] ADD,alice,-5");
   }
 
   @Test
@@ -119,11 +119,33 @@ class ReplayVerbTest {
   }
 
   @Test
-  void withStrictTheFileIsReadFirstAndNothingIsSent() throws IOException {
-    assertThat(replay("--strict")).isEqualTo(2);
+  void aMalformedLineRefusesTheFileEvenBehindAnAmountOutOfRange() throws IOException {
+    String text = "ADD,ann,-5\nADD,ann,5\nADD,ann,1O00.00\nCOMMIT_BUY,ann\n";
+    assertThat(replayText(text)).isEqualTo(2);
+    assertThat(replayText(text, "--strict")).isEqualTo(2);
     assertThat(server.sessions).hasValue(0);
     assertThat(server.arrivals).isEmpty();
-    assertThat(error.toString()).contains("malformed line 2", "nothing was sent");
+    assertThat(error.toString()).contains("malformed line 3", "nothing was sent", "--no-strict");
+    assertThat(replayText(text, "--no-strict")).isZero();
+    assertThat(server.arrivals).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '>',
+      value = {
+        "ADD,a,-73280.58 > 0",
+        "ADD,a,0.00 > 0",
+        "BUY,a,ABC,10000000000.01 > 0",
+        "ADD;a;-1.234,50 > 0",
+        "ADD,a,--5 > 2",
+        "ADD,a,-5x > 2",
+        "ADD,a,0.001 > 2",
+        "BUY,a,A?C,-5 > 2",
+      })
+  void onlyAnAmountOutOfRangeIsSkipped(String line, int exitCode) throws IOException {
+    assertThat(replayText("ADD,a,5\n" + line + "\n")).isEqualTo(exitCode);
+    assertThat(error.toString()).contains("malformed line 2");
   }
 
   @ParameterizedTest
@@ -152,7 +174,7 @@ class ReplayVerbTest {
                 : server.done());
     String text = "\n\n[1] ADD,a,1\n[2] ADD,a,x\n[9] COMMIT_BUY,a\nADD,a,y\n";
     onVirtualTime = true;
-    assertThat(replayText(text, "--json", "--patience", "1")).isEqualTo(1);
+    assertThat(replayText(text, "--json", "--no-strict", "--patience", "1")).isEqualTo(1);
     assertThat(error.toString())
         .contains("malformed line 4 [2]: ", "malformed line 6: ", "line 5 [9] not answered: ");
   }
@@ -163,18 +185,29 @@ class ReplayVerbTest {
     assertThat(replayPiped("ADD|a|5\nADD|b|6\n")).isEqualTo(2);
     assertThat(error.toString().lines()).singleElement().asString().contains("in 2 lines");
     assertThat(server.sessions).hasValue(0);
-    assertThat(replayPiped("AD,a,1\nADD,a,5\nADD,a,7\n")).isZero();
+    assertThat(replayPiped("AD,a,1\nADD,a,5\nADD,a,7\n")).isEqualTo(2);
+    assertThat(server.sessions).hasValue(0);
+    assertThat(replayPiped("AD,a,1\nADD,a,5\nADD,a,7\n", "--no-strict")).isZero();
     assertThat(error.toString()).contains("malformed line 1: unknown command");
     assertThat(server.arrivals).hasSize(2);
   }
 
-  private int replayPiped(String text) throws Exception {
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "named pipes were tried only on Linux")
+  void aPipeStopsAtAMalformedLine() throws Exception {
+    assertThat(replayPiped("ADD,a,1\nADD,a,-2\nADD,a,3\nADD,a,x\nADD,a,5\n")).isEqualTo(1);
+    assertThat(error.toString()).contains("stopped at the malformed line 4");
+    assertThat(out.toString()).contains("2 of 2 answered");
+    assertThat(server.arrivals).hasSize(2);
+  }
+
+  private int replayPiped(String text, String... options) throws Exception {
     Path pipe = folder.resolve("pipe");
     Files.deleteIfExists(pipe);
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
     CompletableFuture<Path> written =
         CompletableFuture.supplyAsync(() -> write(pipe, text), task -> new Thread(task).start());
-    int exit = run(pipe);
+    int exit = run(pipe, options);
     written.join();
     return exit;
   }

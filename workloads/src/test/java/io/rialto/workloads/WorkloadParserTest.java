@@ -122,8 +122,8 @@ class WorkloadParserTest {
       delimiter = '|',
       quoteCharacter = '\0',
       value = {
-        "ADD,umhaEY4lil,-73280.58 | \"-73280.58\" is not an amount",
-        "ADD,alice,-1 | \"-1\" is not an amount",
+        "ADD,umhaEY4lil,-73280.58 | \"-73280.58\" is out of range",
+        "ADD,alice,-1 | \"-1\" is out of range",
         "ADD,alice,+1 | \"+1\" is not an amount",
         "ADD,alice,1e9 | \"1e9\" is not an amount",
         "ADD,alice,0 | \"0\" is out of range",

@@ -97,7 +97,8 @@ class WorkloadReaderTest {
       MalformedLine fault = WorkloadSurvey.of(reader).firstMalformed().orElseThrow();
       assertThat(fault.number()).isEqualTo(9962);
       assertThat(fault.text()).isEqualTo("[9962] ADD,umhaEY4lil,-73280.58");
-      assertThat(fault.reason()).startsWith("amount \"-73280.58\" is not an amount of money");
+      assertThat(fault.reason()).startsWith("amount \"-73280.58\" is out of range");
+      assertThat(fault.isOutOfRange()).isTrue();
     }
   }
 

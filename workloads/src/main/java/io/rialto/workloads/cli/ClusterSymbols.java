@@ -31,7 +31,7 @@ final class ClusterSymbols {
   Optional<MalformedLine> firstRefused(Path file) throws IOException {
     try (WorkloadReader reader = WorkloadReader.open(file)) {
       for (WorkloadLine line = reader.next(); line != null; line = reader.next()) {
-        if (judged(line) instanceof MalformedLine refused) {
+        if (judged(line) instanceof MalformedLine refused && !refused.isOutOfRange()) {
           return Optional.of(refused);
         }
       }

@@ -8,12 +8,15 @@ final class ExitCodes {
    */
   static final int DONE = 0;
 
-  /** Some well-formed line was not answered, or the audit log could not be read or written. */
+  /**
+   * Some well-formed line was not answered, a pipe stopped at a malformed line, or the audit log
+   * could not be read or written.
+   */
   static final int INCOMPLETE = 1;
 
   /**
    * Nothing was sent: bad options, a file that is unreadable or holds no command, no cluster, or a
-   * malformed line with --strict.
+   * malformed line.
    */
   static final int USAGE = 2;
 

@@ -1,6 +1,5 @@
 package io.rialto.workloads.cli;
 
-import io.rialto.workloads.MalformedLine;
 import io.rialto.workloads.WorkloadLimits;
 import io.rialto.workloads.WorkloadLine;
 import io.rialto.workloads.WorkloadReader;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 
 /**
  * A workload that can be read only once. Its lines up to the first command are held, so that one
@@ -31,21 +29,17 @@ final class PipedWorkload implements WorkloadSource {
 
   /** Reads up to the first command, or as many lines as leave no hope of one. */
   WorkloadSurvey survey() throws IOException {
-    long malformed = 0;
-    MalformedLine first = null;
-    while (malformed < WorkloadLimits.LINES_BEFORE_COMMAND_MAX) {
+    WorkloadSurvey survey = WorkloadSurvey.EMPTY;
+    while (survey.wellFormed() == 0
+        && survey.malformed() < WorkloadLimits.LINES_BEFORE_COMMAND_MAX) {
       WorkloadLine line = reader.next();
       if (line == null) {
         break;
       }
       held.addLast(line);
-      if (!(line instanceof MalformedLine fault)) {
-        return new WorkloadSurvey(1, malformed, Optional.ofNullable(first));
-      }
-      first = malformed == 0 ? fault : first;
-      malformed++;
+      survey = survey.with(line);
     }
-    return new WorkloadSurvey(0, malformed, Optional.ofNullable(first));
+    return survey;
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.rialto.workloads.ReplayReport;
 import io.rialto.workloads.Replayer;
 import io.rialto.workloads.ReportTable;
 import io.rialto.workloads.WorkloadLimits;
+import io.rialto.workloads.WorkloadLine;
 import io.rialto.workloads.WorkloadReader;
 import io.rialto.workloads.WorkloadSource;
 import io.rialto.workloads.WorkloadSurvey;
@@ -47,15 +48,16 @@ import picocli.CommandLine.Spec;
       "Replays a workload file against the cluster. Each user's commands are sent in"
           + " file order, users run concurrently, and the administrator's DUMPLOG is sent"
           + " last. Then streams the audit log and counts its events.",
-      "Prints a table of latencies by command. Malformed lines are reported, counted"
-          + " and skipped."
+      "Prints a table of latencies by command. A line whose amount is out of range is"
+          + " reported, counted and skipped."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:every well-formed line got a reply (a rejection counts as a reply)",
-      "1:a line got no reply, or the audit log could not be read or written",
+      "1:a line got no reply, a pipe stopped at a malformed line, or the audit log could not be"
+          + " read or written",
       "2:nothing was sent: invalid options, an unreadable file or one without commands,"
-          + " no cluster, or a malformed line with --strict"
+          + " no cluster, or a malformed line"
     })
 final class ReplayVerb implements Callable<Integer> {
 
@@ -104,7 +106,14 @@ final class ReplayVerb implements Callable<Integer> {
           "Write the audit log to FILE. File names in the workload are never used as paths.")
   private Path dump;
 
-  @Option(names = "--strict", description = "Send nothing if the file has a malformed line.")
+  @Option(
+      names = "--strict",
+      negatable = true,
+      defaultValue = "true",
+      fallbackValue = "true",
+      description =
+          "Send nothing if the file has a malformed line, and stop a pipe at that line"
+              + " (default). --no-strict reports, counts and skips such lines.")
   private boolean strict;
 
   @Option(names = "--quiet", description = "Do not print progress.")
@@ -160,11 +169,7 @@ final class ReplayVerb implements Callable<Integer> {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory");
     }
-    boolean isPipe = Files.exists(file) && !Files.isRegularFile(file);
-    if (isPipe && strict) {
-      throw new IOException("--strict reads the file twice, and " + file + " is no regular file");
-    }
-    return isPipe;
+    return Files.exists(file) && !Files.isRegularFile(file);
   }
 
   private WorkloadSurvey survey() throws IOException {
@@ -176,11 +181,8 @@ final class ReplayVerb implements Callable<Integer> {
   /** Why nothing is to be sent, in one message for the whole file. */
   private Optional<String> refusal(WorkloadSurvey survey) {
     Optional<MalformedLine> first = survey.firstMalformed();
-    if (strict && first.isPresent()) {
-      return first.map(line -> "malformed " + line + System.lineSeparator() + "nothing was sent");
-    }
     if (survey.wellFormed() > 0) {
-      return Optional.empty();
+      return first.filter(line -> strict && !line.isOutOfRange()).map(ReplayVerb::refusalOf);
     }
     String why =
         first
@@ -193,6 +195,11 @@ final class ReplayVerb implements Callable<Integer> {
                         line))
             .orElse("is empty");
     return Optional.of("replay: nothing was sent: " + file + " " + why);
+  }
+
+  private static String refusalOf(MalformedLine line) {
+    return "malformed %s%nnothing was sent: correct the line, or skip it with --no-strict"
+        .formatted(line);
   }
 
   /**
@@ -214,9 +221,10 @@ final class ReplayVerb implements Callable<Integer> {
     try (RialtoClient client = connector.apply(nodes);
         ReplayView view = new ReplayView(style(total), error, total)) {
       ClusterSymbols symbols = new ClusterSymbols(client, nodes.endpoints());
-      Optional<MalformedLine> unfit = strict ? symbols.firstRefused(file) : Optional.empty();
+      Optional<MalformedLine> unfit =
+          strict && total >= 0 ? symbols.firstRefused(file) : Optional.empty();
       if (unfit.isPresent()) {
-        error.println("malformed " + unfit.get() + System.lineSeparator() + "nothing was sent");
+        error.println(refusalOf(unfit.get()));
         return ExitCodes.USAGE;
       }
       Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
@@ -235,14 +243,28 @@ final class ReplayVerb implements Callable<Integer> {
       if (ConnectionFailure.arePermanent(failures, nodes.endpoints())) {
         return print(unsent(client, source));
       }
-      Replayer replayer = new Replayer(client, symbols.checked(source), options, view);
+      WorkloadSource lines = symbols.checked(source);
+      StrictWorkload untilMalformed = new StrictWorkload(lines);
+      Replayer replayer = new Replayer(client, strict ? untilMalformed : lines, options, view);
       Duration outageMax = Collections.max(List.of(options.patience(), WorkloadLimits.OUTAGE_MIN));
       // A pipe may never end, and its later lines must not be discarded once the cluster is back.
-      return print(total < 0 ? replayer.run() : replayer.runUntilOutage(outageMax));
+      ReplayReport report = total < 0 ? replayer.run() : replayer.runUntilOutage(outageMax);
+      int exitCode = print(report);
+      return untilMalformed.stop().map(line -> stopped(line, report)).orElse(exitCode);
     } catch (IOException fault) {
       error.println("replay: stopped reading in the middle: " + Messages.of(fault));
       return ExitCodes.INCOMPLETE;
     }
+  }
+
+  private int stopped(MalformedLine line, ReplayReport report) {
+    PrintWriter error = spec.commandLine().getErr();
+    error.println(
+        "replay: stopped at the malformed "
+            + WorkloadLine.name(line.place(), line.number())
+            + "; no later line was sent");
+    error.flush();
+    return report.wellFormed() == 0 ? ExitCodes.USAGE : ExitCodes.INCOMPLETE;
   }
 
   /** Scripts still get their report. An aborted client gives each command up at once. */

@@ -108,13 +108,13 @@ class WorkloadVerbsTest {
 
   @Test
   void strictStopsAtAMalformedLineBeforeAnythingIsSent() throws IOException {
-    Path file = workload("[1] ADD,alice,5\n[2] ADD,alice,-5\n");
+    Path file = workload("[1] ADD,alice,5\n[2] ADD,alice,5x\n");
     try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       node.setSoTimeout(1);
       assertThat(run("replay", file.toString(), "--strict", "--endpoints", endpoint(node)))
           .isEqualTo(2);
       assertThat(error.toString())
-          .contains("malformed line 2", "\"-5\"", "[2] ADD,alice,-5", "nothing was sent");
+          .contains("malformed line 2", "\"5x\"", "[2] ADD,alice,5x", "nothing was sent");
       assertThat(isCalled(node)).isFalse();
     }
   }
