@@ -1,6 +1,7 @@
 package io.rialto.launcher;
 
 import io.rialto.client.cli.Subcommands;
+import io.rialto.files.StandardOutput;
 import io.rialto.node.NodeMain;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import java.util.List;
@@ -21,12 +22,15 @@ public final class HelpMain {
   private HelpMain() {}
 
   public static void main(String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     CommandLine all = allSubcommands();
+    int exitCode = CommandLine.ExitCode.OK;
     if (arguments[0].equals("help")) {
       printHelp(all, List.of(arguments).subList(1, arguments.length));
     } else {
-      System.exit(all.execute(arguments));
+      exitCode = all.execute(arguments);
     }
+    System.exit(output.exitCode(exitCode, true));
   }
 
   /**

@@ -16,10 +16,12 @@ import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterVariables;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.OptionFiles;
+import io.rialto.client.cli.ReadingSubcommands;
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.Subcommands;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
+import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.Build;
@@ -48,12 +50,16 @@ public final class RialtoMain implements Runnable {
 
   @Spec private CommandSpec spec;
 
+  private record Ending(int exitCode, boolean onlyReads) {}
+
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     Logging.startForSubcommand();
     ParentWatch.start();
-    System.exit(execute(commandLineFor(arguments), arguments));
+    Ending ending = dispatch(commandLineFor(arguments), arguments);
+    System.exit(output.exitCode(ending.exitCode(), ending.onlyReads()));
   }
 
   /**
@@ -61,6 +67,10 @@ public final class RialtoMain implements Runnable {
    * cluster that is meant.
    */
   static int execute(CommandLine whole, String... arguments) {
+    return dispatch(whole, arguments).exitCode();
+  }
+
+  private static Ending dispatch(CommandLine whole, String... arguments) {
     String verb = arguments.length == 0 ? "-" : arguments[0];
     boolean isCall = verb.equals("call") && arguments.length > 1;
     boolean isOurs =
@@ -78,14 +88,15 @@ public final class RialtoMain implements Runnable {
             "./rialto call NAME runs a method of a custom state machine, but none is known here:"
                 + " give its --cluster DIR or --machine JAR");
       }
-      int exitCode = parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
-      if (exitCode != 0 || Stream.of("--help", "-h").anyMatch(List.of(arguments)::contains)) {
+      Ending ending = parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
+      if (ending.exitCode() != 0
+          || Stream.of("--help", "-h").anyMatch(List.of(arguments)::contains)) {
         suggestCall(whole.getErr(), verb, arguments);
       }
-      return exitCode;
+      return ending;
     } catch (IllegalArgumentException e) {
       whole.getErr().println(verb + ": " + e.getMessage());
-      return CommandLine.ExitCode.USAGE;
+      return new Ending(CommandLine.ExitCode.USAGE, true);
     }
   }
 
@@ -112,8 +123,9 @@ public final class RialtoMain implements Runnable {
     }
   }
 
-  private static int parseAndRun(CommandLine line, String... arguments) {
-    return variables().applyTo(line).execute(OptionFiles.resolve(line, arguments));
+  private static Ending parseAndRun(CommandLine line, String... arguments) {
+    int exitCode = variables().applyTo(line).execute(OptionFiles.resolve(line, arguments));
+    return new Ending(exitCode, ReadingSubcommands.hasRun(line));
   }
 
   private static ClusterVariables variables() {
@@ -159,7 +171,7 @@ public final class RialtoMain implements Runnable {
         || machine.tools().stream().anyMatch(tool -> tool.name().equals(verb));
   }
 
-  private static int executeOf(MachineJar machine, CommandLine whole, String... arguments) {
+  private static Ending executeOf(MachineJar machine, CommandLine whole, String... arguments) {
     CommandLine line =
         commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
     if (line.getSubcommands().containsKey(arguments[0])) {
@@ -169,17 +181,20 @@ public final class RialtoMain implements Runnable {
       }
       return parseAndRun(line, arguments);
     }
-    return machine.tools().stream()
-        .filter(tool -> tool.name().equals(arguments[0]))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the cluster's state machine is "
-                        + machine.contract().name()
-                        + ", whose subcommands are "
-                        + String.join(", ", MachineVerbs.synopses(machine))))
-        .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
+    int exitCode =
+        machine.tools().stream()
+            .filter(tool -> tool.name().equals(arguments[0]))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "the cluster's state machine is "
+                            + machine.contract().name()
+                            + ", whose subcommands are "
+                            + String.join(", ", MachineVerbs.synopses(machine))))
+            .run(
+                whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
+    return new Ending(exitCode, false);
   }
 
   /** To read the options of all verbs takes a good part of a start. */

@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
@@ -37,12 +38,13 @@ public final class QuoteProxyMain {
 
   /** Runs one verb until it ends or the process is told to stop. */
   public static void main(String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     NameLookups.keepShortly();
     Logging.startForServer();
     LogRotation.start();
     CommandLine line = commandLine();
     try {
-      System.exit(line.execute(SavedText.withOptionFiles(arguments)));
+      System.exit(output.exitCode(line.execute(SavedText.withOptionFiles(arguments)), true));
     } catch (IllegalArgumentException unreadable) {
       line.getErr().println(unreadable.getMessage());
       System.exit(CommandLine.ExitCode.USAGE);

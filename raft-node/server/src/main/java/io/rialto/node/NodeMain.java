@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
@@ -41,22 +42,26 @@ public final class NodeMain implements Callable<Integer> {
   @Mixin private RepairOptions repairOptions;
 
   public static void main(String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     NameLookups.keepShortly();
     Logging.startForServer();
     DeserializationFilter.install();
     LogRotation.start();
     ProcessRestart.allow();
-    int status = execute(withoutVerb(arguments));
+    int status = execute(output, withoutVerb(arguments));
     if (status != ExitCode.OK.number()) {
       System.exit(status);
     }
   }
 
-  private static int execute(String[] arguments) {
+  private static int execute(StandardOutput output, String[] arguments) {
     CommandLine line =
         new CommandLine(new NodeMain()).setParameterExceptionHandler(NodeMain::refuseOptions);
     try {
-      return line.execute(SavedText.withOptionFiles(arguments));
+      int status = line.execute(SavedText.withOptionFiles(arguments));
+      // A node's work is to serve, and its exit code says why that has ended.
+      boolean onlyPrints = line.isUsageHelpRequested() || line.isVersionHelpRequested();
+      return onlyPrints ? output.exitCode(status, true) : status;
     } catch (IllegalArgumentException unreadable) {
       line.getErr().println(unreadable.getMessage());
       return ExitCode.USAGE.number();

@@ -95,6 +95,10 @@ final class GenerateVerb implements Callable<Integer> {
       error.println("generate: " + fault.getMessage());
       return ExitCodes.USAGE;
     } catch (IOException fault) {
+      if (System.out.checkError()) {
+        // The main method tells a closed pipe from a loss.
+        return ExitCodes.DONE;
+      }
       error.println("generate: " + Messages.of(fault));
       return ExitCodes.INCOMPLETE;
     }

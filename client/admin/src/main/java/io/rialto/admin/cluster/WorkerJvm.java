@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.admin.ExitCodes;
+import io.rialto.files.StandardOutput;
 import io.rialto.subprocess.ParentWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class WorkerJvm {
 
   /** The subcommand's exit code for that of its program; explains those that the JVM caused. */
   static int outcome(int exitCode, PrintWriter error) {
-    if (exitCode <= ExitCodes.USAGE) {
+    if (exitCode <= ExitCodes.USAGE || exitCode == StandardOutput.DONE_BUT_LOST) {
       return exitCode;
     }
     error.println(

@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
@@ -68,6 +69,7 @@ abstract class CallVerb implements Callable<Integer> {
   final <T> int show(
       CallResult<T> result, BiConsumer<ObjectNode, T> asJson, Function<T, List<String>> asLines) {
     Reply reply = result.reply();
+    clientId().ifPresent(id -> StandardOutput.noteChange("its client id is " + id));
     if (json) {
       ObjectNode object = ReplyJson.outcome(reply);
       clientId().ifPresent(id -> object.put("clientId", id));
@@ -83,13 +85,6 @@ abstract class CallVerb implements Callable<Integer> {
       warn(reply.getWarning());
     }
     explain(result.kind(), ReplyText.why(reply));
-    if (System.out.checkError()) {
-      complain("standard output cannot be written");
-      // A script that took an applied command for a failure would send it again under a new id.
-      if (clientId().isEmpty() && result.kind() == CommandResult.Kind.DONE) {
-        return ExitCodes.USAGE;
-      }
-    }
     return reply.getCode() == ResultCode.INVALID_ARGUMENT
         ? ExitCodes.USAGE
         : ExitCodes.of(result.kind());

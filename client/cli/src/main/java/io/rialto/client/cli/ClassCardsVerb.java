@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import io.rialto.client.sdk.AccessClient;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.roster.Card;
 import io.rialto.proto.roster.CardsReply;
 import io.rialto.proto.roster.MakeCardsRequest;
@@ -101,12 +102,8 @@ final class ClassCardsVerb extends ClassCall {
         show(console, cards, batch.get(i).getDetails(), reply.getCards(i), reply.getEndMillis());
       }
     }
-    int exitCode = done(console, "cards made: " + cards.size());
-    if (System.out.checkError()) {
-      throw new IOException(
-          "standard output cannot be written, so the codes are lost: make new cards");
-    }
-    return exitCode;
+    StandardOutput.noteChange("the codes are lost: make new cards");
+    return done(console, "cards made: " + cards.size());
   }
 
   private List<Student> chosen(List<Student> users) {

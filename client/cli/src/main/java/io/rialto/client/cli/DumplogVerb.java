@@ -117,6 +117,10 @@ final class DumplogVerb implements Callable<Integer> {
         RialtoClient client = cluster.connect()) {
       return dump(client, command, out, console);
     } catch (NoClusterException | UnwritableFileException fault) {
+      if (System.out.checkError()) {
+        // The main method tells a closed pipe from a loss.
+        return ExitCodes.DONE;
+      }
       console.complain("dumplog: " + fault.getMessage());
       return ExitCodes.USAGE;
     } catch (RejectedException refused) {
@@ -167,6 +171,7 @@ final class DumplogVerb implements Callable<Integer> {
       // It has no DUMPLOG: all that the node has applied.
       index = 0;
     } else {
+      RepeatAdvice.noteRequestId(requestId);
       result = client.request(requestId, command).join();
       if (result.kind() != CommandResult.Kind.DONE) {
         printReply(client, command, requestId, result, console);

@@ -58,10 +58,10 @@ final class EventsVerb extends CallVerb {
       }
       EventPage page = result.orElseThrow();
       page.getEventsList().forEach(this::print);
-      // The JVM ignores SIGPIPE, and picocli's writer does not see the stream's errors.
+      // The JVM ignores SIGPIPE, and picocli's writer does not see the stream's errors. The main
+      // method tells a closed pipe from a loss.
       if (System.out.checkError()) {
-        complain("standard output cannot be written");
-        return ExitCodes.USAGE;
+        return ExitCodes.DONE;
       }
       if (!follow && !page.getMore()) {
         return end(result, request.getAfter());

@@ -17,7 +17,7 @@ final class ExitCodes {
   /** Nothing happened. */
   static final int RETRY = 3;
 
-  /** It may or may not have been applied. */
+  /** It may or may not have been applied; or it was, and its output is lost. */
   static final int UNKNOWN = 4;
 
   /** As picocli prints them at the end of a verb's help. */
@@ -27,7 +27,9 @@ final class ExitCodes {
           REJECTED + ":rejected by a rule; the message names it",
           USAGE + ":invalid options or values, no cluster, or a file that cannot be written",
           RETRY + ":not applied within the deadline: safe to retry",
-          UNKNOWN + ":no answer within the deadline: it may or may not have been applied");
+          UNKNOWN
+              + ":no answer within the deadline: it may or may not have been applied; or it was"
+              + " applied, and the output cannot be written");
 
   private ExitCodes() {}
 

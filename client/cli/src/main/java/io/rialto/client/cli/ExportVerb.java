@@ -27,8 +27,8 @@ abstract class ExportVerb extends CallVerb {
         return abort(reply, header.isEmpty());
       }
       if (!write(header + rows(export, reply))) {
-        complain("standard output cannot be written");
-        return ExitCodes.USAGE;
+        // The main method tells a closed pipe from a loss.
+        break;
       }
       header = "";
     }

@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import io.rialto.client.sdk.AccessClient;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.access.Invitation;
 import io.rialto.proto.access.InvitationReply;
 import io.rialto.proto.access.ListInvitationsReply;
@@ -83,13 +84,11 @@ final class InvitationsVerb implements Runnable {
         console.complain("invitations create: put the console's address before the #");
       }
       ObjectNode json = InvitationJson.of(reply, address);
-      int exitCode = print(console, reply.getCode(), json, json.path("link").asString());
-      if (reply.getCode() == ResultCode.OK && System.out.checkError()) {
-        throw new IOException(
-            "standard output cannot be written, so the link is lost; end it with: invitations revoke "
-                + reply.getInvitation().getId());
+      if (reply.getCode() == ResultCode.OK) {
+        StandardOutput.noteChange(
+            "the link is lost; end it with: invitations revoke " + reply.getInvitation().getId());
       }
-      return exitCode;
+      return print(console, reply.getCode(), json, json.path("link").asString());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.access.ApiKey;
 import io.rialto.proto.access.KeyReply;
 import io.rialto.proto.access.ListKeysReply;
@@ -65,15 +66,11 @@ final class KeysVerb implements Runnable {
       return run(
           (client, console) -> {
             KeyReply reply = client.createKey(name, scope);
-            int exitCode = print(console, reply.getCode(), KeyJson.of(reply), reply.getSecret());
-            if (reply.getCode() == ResultCode.OK && System.out.checkError()) {
-              console.complain(
-                  "keys create: standard output cannot be written, so the secret is lost: revoke "
-                      + name
-                      + " and create it again");
-              return ExitCodes.USAGE;
+            if (reply.getCode() == ResultCode.OK) {
+              StandardOutput.noteChange(
+                  "the secret is lost: revoke " + name + " and create it again");
             }
-            return exitCode;
+            return print(console, reply.getCode(), KeyJson.of(reply), reply.getSecret());
           });
     }
   }

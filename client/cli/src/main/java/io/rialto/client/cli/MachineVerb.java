@@ -223,6 +223,7 @@ final class MachineVerb implements Callable<Integer> {
       user = who.getUser().isEmpty() ? "guest" : who.getUser();
     }
     Command command = Commands.call(user, message).toBuilder().setNumber(request.number()).build();
+    RepeatAdvice.noteRequestId(requestId);
     return client.request(requestId, command).join().reply();
   }
 

@@ -1,8 +1,6 @@
 package io.rialto.client.cli;
 
 import io.rialto.files.DurableFiles;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -97,6 +95,11 @@ public final class OutputFile extends OutputStream {
 
   /** Writes a text as the whole of what the user named. */
   public static void write(Path named, String text) throws IOException {
+    if (isStandardOutput(named)) {
+      // The main method tells a closed pipe from a loss.
+      System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+      return;
+    }
     try (OutputFile file = open(named)) {
       file.write(text.getBytes(StandardCharsets.UTF_8));
       file.complete();
@@ -223,9 +226,19 @@ public final class OutputFile extends OutputStream {
 
   /** Stays open when it is closed: there may be more to say. */
   private static OutputStream standardOutput() {
-    return new FileOutputStream(FileDescriptor.out) {
+    return new OutputStream() {
       @Override
-      public void close() {}
+      public void write(int single) throws IOException {
+        write(new byte[] {(byte) single}, 0, 1);
+      }
+
+      @Override
+      public void write(byte[] source, int offset, int length) throws IOException {
+        System.out.write(source, offset, length);
+        if (System.out.checkError()) {
+          throw new IOException("it takes no more");
+        }
+      }
     };
   }
 

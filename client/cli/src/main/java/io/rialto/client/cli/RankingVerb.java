@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.calls.CorrectRankingRequest;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.SetClosingPriceRequest;
@@ -76,6 +77,7 @@ final class RankingVerb extends CallVerb {
     if (correction.getSerializedSize() == 0) {
       return print(ranking.await());
     }
+    StandardOutput.noteChange("ranking --final shows the corrected ranking");
     return withCaller(
         client,
         caller ->

@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.files.StandardOutput;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,11 @@ final class RepeatAdvice {
             ? RULE + " with this id"
             : "must end within " + minutes + (minutes == 1 ? " minute" : " minutes") + " from now")
         + OTHERWISE;
+  }
+
+  /** Has the id named on standard error if the output is lost. */
+  static void noteRequestId(String requestId) {
+    StandardOutput.noteChange("its request id is " + requestId);
   }
 
   /** That this run did nothing says nothing about an earlier run with the same id. */

@@ -209,6 +209,7 @@ final class TradingVerb implements Callable<Integer> {
     Console console = new Console(spec.commandLine());
     String requestId = request.id().orElseGet(() -> UUID.randomUUID().toString());
     try (RialtoClient client = cluster.connect()) {
+      RepeatAdvice.noteRequestId(requestId);
       CommandResult result = client.request(requestId, command).join();
       refuseLongSymbol(command, result);
       if (json) {

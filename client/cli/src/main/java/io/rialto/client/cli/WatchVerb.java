@@ -69,7 +69,12 @@ final class WatchVerb implements Callable<Integer> {
     try (RialtoClient client = cluster.connect()) {
       client.watch(
           WatchRequest.newBuilder().addAllUsers(whose.all ? List.of() : whose.users).build(),
-          reply -> print(reply, console));
+          reply -> {
+            print(reply, console);
+            if (System.out.checkError()) {
+              client.abort();
+            }
+          });
       return ExitCodes.DONE;
     } catch (NoClusterException fault) {
       console.complain("watch: " + fault.getMessage());

@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.metrics.Build;
 import io.rialto.metrics.LogRotation;
@@ -14,6 +15,7 @@ public final class ConsoleMain {
   private ConsoleMain() {}
 
   public static void main(String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     Logging.startForConsole();
     LogRotation.start();
     CommandLine console = new CommandLine(new ConsoleVerb());
@@ -24,7 +26,7 @@ public final class ConsoleMain {
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setParameterExceptionHandler(new ShortUsageErrors());
     try {
-      System.exit(line.execute(OptionFiles.resolve(line, arguments)));
+      System.exit(output.exitCode(line.execute(OptionFiles.resolve(line, arguments)), true));
     } catch (IllegalArgumentException unreadable) {
       line.getErr().println(unreadable.getMessage());
       System.exit(CommandLine.ExitCode.USAGE);

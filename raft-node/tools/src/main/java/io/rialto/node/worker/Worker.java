@@ -1,6 +1,7 @@
 package io.rialto.node.worker;
 
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.subprocess.ParentWatch;
@@ -12,14 +13,16 @@ public final class Worker {
 
   /** Runs a picocli command, and exits with its code or with the parent process. */
   public static void run(Object command, String[] arguments) {
+    StandardOutput output = StandardOutput.watch();
     Logging.startForServer();
     ParentWatch.start();
     MachineOption.replayQuietly();
-    System.exit(
+    int exitCode =
         new CommandLine(command)
             // The parent has expanded them.
             .setExpandAtFiles(false)
             .setParameterExceptionHandler(new ShortUsageErrors())
-            .execute(arguments));
+            .execute(arguments);
+    System.exit(output.exitCode(exitCode, false));
   }
 }

@@ -57,7 +57,7 @@ final class ClusterLogVerb extends ClusterSubcommand {
     PrintWriter out = spec.commandLine().getOut();
     byte[] buffer = new byte[BUFFER_BYTES];
     try (InputStream in = Files.newInputStream(log)) {
-      while (!out.checkError()) {
+      while (!out.checkError() && !System.out.checkError()) {
         int read = in.read(buffer);
         if (read > 0) {
           out.write(new String(buffer, 0, read, StandardCharsets.UTF_8));

@@ -11,7 +11,6 @@ import io.rialto.client.cli.S3Options;
 import io.rialto.subprocess.InspectOptions;
 import io.rialto.subprocess.ParsedOptions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,16 +50,10 @@ public final class InspectVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      int exitCode =
-          WorkerJvm.run(
-              Programs.below(Checkout.root()).inspection(words()),
-              spec.commandLine().getOut(),
-              spec.commandLine().getErr());
-      // A pipe's reader, such as head, may stop early.
-      if (System.out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"))) {
-        throw new IOException("the output could not be written: is its disk full?");
-      }
-      return exitCode;
+      return WorkerJvm.run(
+          Programs.below(Checkout.root()).inspection(words()),
+          spec.commandLine().getOut(),
+          spec.commandLine().getErr());
     } catch (IOException e) {
       spec.commandLine().getErr().println("inspect: " + Reason.of(e));
       return ExitCodes.FAILED;
