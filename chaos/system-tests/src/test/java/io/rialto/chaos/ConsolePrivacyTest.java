@@ -71,6 +71,7 @@ class ConsolePrivacyTest {
     proxy.writeKeys(work.resolve("keys"));
     cluster = new NodeCluster(work, "n1");
     cluster.addOptions("--quote-proxy=" + proxy.endpoint(), "--quote-keys=" + work.resolve("keys"));
+    cluster.addOptions("--open");
     cluster.startAll();
     cluster.execute(TestNode.add("tom", 100_00));
     ClientOptions nodes = ClientOptions.of(List.of(cluster.endpoint("n1")));

@@ -13,8 +13,8 @@ public final class OpenOption {
   @Option(
       names = "--open",
       description =
-          "Serve other hosts without TLS, or without a certificate while authentication is"
-              + " disabled. Anyone who reaches the ports then has full access. RIALTO_OPEN=true"
+          "Trust everyone who can connect: listen beyond loopback without TLS. A node with TLS"
+              + " then asks for no certificate while authentication is disabled. RIALTO_OPEN=true"
               + " does the same.")
   private boolean isGiven;
 

@@ -215,6 +215,12 @@ public final class NodeCertificates {
     return shown(session, inUse.clients()).map(chain -> commonName(chain[0])).orElse("");
   }
 
+  /** Whether the other side has shown a certificate of either CA, whomever it names. */
+  public boolean isCertified(SSLSession session) {
+    NodeCredentials files = inUse;
+    return shown(session, files.nodes()).or(() -> shown(session, files.clients())).isPresent();
+  }
+
   private static Optional<X509Certificate[]> shown(SSLSession session, Authorities authorities) {
     try {
       X509Certificate[] chain =

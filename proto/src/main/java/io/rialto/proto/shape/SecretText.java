@@ -15,6 +15,12 @@ public final class SecretText {
   /** Every node refuses it. An empty token would instead make the call an anonymous one. */
   private static final String MALFORMED_TOKEN = "malformed";
 
+  /**
+   * Stands for a caller without a login, who must not become an administrator if authentication is
+   * disabled. Every release refuses it with NOT_LOGGED_IN.
+   */
+  public static final String NO_LOGIN = "no-login";
+
   private SecretText() {}
 
   /** Without the white space and byte order marks around it. */

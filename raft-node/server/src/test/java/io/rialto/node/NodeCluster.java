@@ -81,6 +81,7 @@ public final class NodeCluster implements AutoCloseable {
   private final Map<String, String> moveOptions = new ConcurrentHashMap<>();
   private UnaryOperator<String> edit = UnaryOperator.identity();
   private UnaryOperator<StoreOptions> store = UnaryOperator.identity();
+  private UnaryOperator<Transport> serving = UnaryOperator.identity();
   private String clusterId = "test";
   private Transport transport = Transport.plainText();
 
@@ -151,6 +152,11 @@ public final class NodeCluster implements AutoCloseable {
   public void useTls(Path folder) throws IOException {
     transport = Transport.secured(NodeCertificates.of(new TlsFolder(folder)));
     addOptions("--tls=" + folder);
+  }
+
+  /** From every later start on, the nodes treat callers on loopback as those of other hosts. */
+  public void treatLoopbackAsRemote() {
+    serving = own -> own.trusting(_ -> false);
   }
 
   public void startAll() {
@@ -238,7 +244,7 @@ public final class NodeCluster implements AutoCloseable {
               return entry;
             },
             RaftPort.PLAIN,
-            UnaryOperator.identity(),
+            serving,
             store));
   }
 

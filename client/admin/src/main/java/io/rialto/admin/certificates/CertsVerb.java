@@ -105,7 +105,8 @@ public final class CertsVerb implements Callable<Integer> {
         + folder
         + (hadCa ? "" : ", with new CAs that no existing cluster trusts")
         + ". Next: start each node and quote proxy with --tls and a copy without the *-ca.key, which"
-        + " sign further ones; clients need nodes-ca.crt alone.";
+        + " sign further ones; clients need nodes-ca.crt. Until authentication is enabled, those"
+        + " on other hosts also need a certificate (--client NAME).";
   }
 
   private String makeForClient() throws IOException {

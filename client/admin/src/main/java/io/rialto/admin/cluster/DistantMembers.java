@@ -199,7 +199,18 @@ public final class DistantMembers {
         + (isReadReplica ? " --read-replica" : "")
         + name.map(id -> " --id " + id).orElse("")
         + address.map(at -> " --address " + at).orElse("")
-        + (reached.tls() == null ? "" : " --tls CERTIFICATES")
+        + protection()
         + " --data DIR";
+  }
+
+  /** As the members have it: beyond loopback, they run without TLS only with {@code --open}. */
+  private String protection() {
+    if (reached.tls() != null) {
+      return " --tls CERTIFICATES";
+    }
+    return statusBefore.getMembersList().stream()
+            .allMatch(member -> member.getEndpoint().matches("(localhost|127[.].*|\\[::1]):[0-9]+"))
+        ? ""
+        : " --open";
   }
 }

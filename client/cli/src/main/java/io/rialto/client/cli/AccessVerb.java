@@ -7,11 +7,14 @@ import io.rialto.proto.access.SetAccessRequest;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.ResultCode;
+import java.io.InputStream;
+import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -107,14 +110,37 @@ final class AccessVerb implements Runnable {
   @Command(
       name = "open",
       aliases = "disable",
-      description = "Disables authentication: every client that can connect is an administrator.")
+      description =
+          "Disables authentication: every client that can connect is an administrator, and"
+              + " published consoles serve nobody. Asks first at a terminal.")
   static final class Open extends AccessCall implements Callable<Integer> {
+    private static final String WAY_BACK = "To enable it again: ./rialto access enable";
+
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    /** A script, which cannot be asked, goes on. */
+    boolean isConfirmed(boolean isTerminal, PrintWriter screen, InputStream answers) {
+      if (yes || !isTerminal) {
+        return true;
+      }
+      screen.println(
+          "Without authentication, every client that can connect is an administrator, and"
+              + " published consoles serve nobody. This does not open a contest for trading.");
+      screen.println(WAY_BACK);
+      return Terminal.agrees("Disable authentication?", screen, answers);
+    }
+
     @Override
     public Integer call() {
+      if (!isConfirmed(Terminal.isConversation(), spec.commandLine().getErr(), System.in)) {
+        new Console(spec.commandLine()).complain("access disable: nothing was changed");
+        return ExitCodes.USAGE;
+      }
       return change(
           AccessGrpc.getSetAccessMethod(),
           SetAccessRequest.getDefaultInstance(),
-          "authentication is disabled: every client is an administrator");
+          "authentication is disabled: every client is an administrator. " + WAY_BACK);
     }
   }
 

@@ -73,7 +73,9 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
+import org.eclipse.jetty.websocket.api.StatusCode;
 import org.eclipse.jetty.websocket.server.ServerUpgradeResponse;
 import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -104,6 +106,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final Viewers viewers = new Viewers();
   private final Refusals refusals = new Refusals();
   private final Broadcast broadcast;
+  private final ServerWebSocketContainer sockets;
   private final Router router;
   private final Api api;
   private final GracefulStop gracefulStop;
@@ -140,6 +143,7 @@ public final class ConsoleServer implements AutoCloseable {
         new AccessCalls(
             visitors,
             options.authenticationMarker(cluster.endpoints()),
+            options.needsAuthentication(),
             refusals,
             knownBrowsers(keys));
     api = new Api(cluster, reads, access, machine);
@@ -178,8 +182,8 @@ public final class ConsoleServer implements AutoCloseable {
     server.setErrorHandler(new ApiErrorHandler());
     server.addConnector(connector);
     ContextHandler context = new ContextHandler("/");
-    ServerWebSocketContainer sockets = ServerWebSocketContainer.ensure(server, context);
-    router = new Router(routes(sockets));
+    sockets = ServerWebSocketContainer.ensure(server, context);
+    router = new Router(routes());
     context.setHandler(
         new PolicyFilter(
             router,
@@ -193,10 +197,17 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void beat(ClusterView cluster) {
+    if (access.isSuspended()) {
+      sockets.getOpenSessions().forEach(ConsoleServer::suspend);
+    }
     broadcast.beat(cluster);
     if (cluster.nodes().stream().anyMatch(NodeView::answers)) {
       cookie.nameIsKnown();
     }
+  }
+
+  private static void suspend(Session page) {
+    page.close(StatusCode.TRY_AGAIN_LATER, "authentication is disabled", Callback.NOOP);
   }
 
   /** The consoles of several clusters on one host share the secret. */
@@ -225,11 +236,11 @@ public final class ConsoleServer implements AutoCloseable {
     return new ConnectionFactory[] {new SslConnectionFactory(tls, plain.getProtocol()), plain};
   }
 
-  private Map<String, Request.Handler> routes(ServerWebSocketContainer sockets) throws IOException {
+  private Map<String, Request.Handler> routes() throws IOException {
     Map<String, Request.Handler> routes = new HashMap<>(new PageFiles().routes());
     routes.putAll(new PageCalls(calls(), cookie).routes());
     routes.putAll(reports.routes());
-    routes.putAll(api.routes(() -> gracefulStop.isDraining()));
+    routes.putAll(api.routes(() -> gracefulStop.isDraining() || access.isSuspended()));
     routes.putAll(api.exports("/", cookie::token));
     routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
     routes.put("/live", socket(sockets, this::viewer));

@@ -77,7 +77,8 @@ public final class ConsoleVerb implements Callable<Integer> {
       names = "--open",
       description =
           "Allow remote browsers even though authentication is disabled and anyone can do"
-              + " anything. The console shows a warning.")
+              + " anything. The console shows a warning. Without it, a published console answers"
+              + " 503 while authentication is disabled.")
   private boolean isOpen;
 
   @Option(
@@ -212,7 +213,7 @@ public final class ConsoleVerb implements Callable<Integer> {
       ClientOptions cluster = place.options();
       ReadPreference reads =
           readsFromReplicas ? ReadPreference.READ_REPLICAS : ReadPreference.VOTERS;
-      if ((!options.isOnLoopback() || options.proxy().isUsed()) && !isOpen) {
+      if (options.needsAuthentication()) {
         requireLocks(cluster, options);
       }
       try (ConsoleServer server = new ConsoleServer(cluster, reads, options, contract())) {

@@ -23,8 +23,11 @@ import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.TradingGrpc;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -45,6 +48,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
 
   /** Calls of SetPassword, all of which succeed. */
   public final Queue<SetPasswordRequest> newPasswords = new ConcurrentLinkedQueue<>();
+
+  /** The authorization headers that calls of Trading have shown; "" for a call without one. */
+  public final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
   /** What ListUsers answers. */
   public volatile List<UserEntry> users = List.of();
@@ -136,6 +142,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String shown = headers.containsKey(AUTHORIZATION) ? headers.get(AUTHORIZATION) : "";
+    if (TradingGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
+      tokens.add(shown);
+    }
     return Contexts.interceptCall(Context.current().withValue(SHOWN, shown), call, headers, next);
   }
 }

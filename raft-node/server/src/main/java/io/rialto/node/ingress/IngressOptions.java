@@ -35,7 +35,7 @@ public record IngressOptions(
     Path dataDirectory,
     long heapBytes) {
 
-  /** In plain text, and without a data directory of its own. */
+  /** In plain text as with {@code --open}, and without a data directory of its own. */
   public IngressOptions(
       String nodeId,
       InetSocketAddress listen,
@@ -49,7 +49,7 @@ public record IngressOptions(
         endpoints,
         clock,
         () -> recoveredFor,
-        Transport.plainText(),
+        Transport.plainText().open(),
         Optional.empty(),
         Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()),
         heapBytes);

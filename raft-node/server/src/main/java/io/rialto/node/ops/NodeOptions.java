@@ -468,10 +468,12 @@ public final class NodeOptions {
 
   /** Reads the certificates, and takes new ones while the process runs. */
   public Transport transport() throws IOException {
-    return tls == null
-        ? Transport.plainText(isOnThisMachine())
-        : Transport.secured(
-            NodeCertificates.of(new TlsFolder(tls), peerHosts).watched(LOG::warn, ownHosts()));
+    Transport transport =
+        tls == null
+            ? Transport.plainText(isOnThisMachine())
+            : Transport.secured(
+                NodeCertificates.of(new TlsFolder(tls), peerHosts).watched(LOG::warn, ownHosts()));
+    return open.isOpen() ? transport.open() : transport;
   }
 
   /**

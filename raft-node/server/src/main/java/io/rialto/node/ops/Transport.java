@@ -9,10 +9,12 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.rialto.tls.NodeCertificates;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,23 +27,29 @@ public final class Transport {
   private final NodeCertificates certificates;
 
   private final boolean staysHere;
+  private final boolean isOpen;
+  private final Predicate<InetAddress> trusted;
   private final ChannelCredentials toNodes;
   private final List<ClientInterceptor> outbound;
   private final List<ServerInterceptor> inbound;
 
   private Transport(NodeCertificates certificates, boolean staysHere) {
-    this(certificates, staysHere, List.of(), List.of());
+    this(certificates, staysHere, false, InetAddress::isLoopbackAddress, List.of(), List.of());
   }
 
   private Transport(
       NodeCertificates certificates,
       boolean staysHere,
+      boolean isOpen,
+      Predicate<InetAddress> trusted,
       List<ClientInterceptor> outbound,
       List<ServerInterceptor> inbound) {
     this.outbound = outbound;
     this.inbound = inbound;
     this.certificates = certificates;
     this.staysHere = staysHere;
+    this.isOpen = isOpen;
+    this.trusted = trusted;
     this.toNodes =
         certificates == null ? InsecureChannelCredentials.create() : certificates.toNodes();
   }
@@ -62,13 +70,23 @@ public final class Transport {
     return new Transport(certificates, false);
   }
 
+  /** The same, but callers at these addresses need no certificate, instead of those on loopback. */
+  public Transport trusting(Predicate<InetAddress> addresses) {
+    return new Transport(certificates, staysHere, isOpen, addresses, outbound, inbound);
+  }
+
+  /** The same with {@code --open}: the operator trusts whoever can connect. */
+  public Transport open() {
+    return new Transport(certificates, staysHere, true, _ -> true, outbound, inbound);
+  }
+
   /** The same for a node whose members may have moved to other hosts than its options name. */
   public Transport among(Membership membership) {
     boolean staysOnThisMachine =
         staysHere
             && membership.moves().all().stream()
                 .allMatch(move -> Member.of(move.getMember()).isOnThisMachine());
-    return new Transport(certificates, staysOnThisMachine, outbound, inbound);
+    return new Transport(certificates, staysOnThisMachine, isOpen, trusted, outbound, inbound);
   }
 
   /** The same for a node of this cluster, which refuses the calls of other clusters' nodes. */
@@ -84,6 +102,8 @@ public final class Transport {
     return new Transport(
         certificates,
         staysHere,
+        isOpen,
+        trusted,
         Stream.concat(Stream.of(made), outbound.stream()).toList(),
         Stream.concat(Stream.of(served), inbound.stream()).toList());
   }
@@ -91,6 +111,11 @@ public final class Transport {
   /** Whether nobody on another machine can read what is said. */
   public boolean isPrivate() {
     return certificates != null || staysHere;
+  }
+
+  /** Whether only programs that the operator trusts can act as a node, and get the whole state. */
+  public boolean trustsNodes() {
+    return certificates != null || isOpen;
   }
 
   /** Whether a node may be at the other end; in plain text nobody can tell. */
@@ -151,6 +176,6 @@ public final class Transport {
             ? NettyServerBuilder.forAddress(address)
             : NettyServerBuilder.forAddress(address, certificates.forEverybody());
     inbound.forEach(port::intercept);
-    return port.addTransportFilter(Origin.finder(certificates));
+    return port.addTransportFilter(Origin.finder(certificates, trusted));
   }
 }

@@ -53,6 +53,7 @@ public final class AccessCalls {
 
   private final Visitors visitors;
   private final AccessMode mode;
+  private final boolean isRequired;
   private final Refusals refusals;
   private final KnownBrowsers browsers;
   private final LoginThrottle throttle = new LoginThrottle();
@@ -63,12 +64,19 @@ public final class AccessCalls {
 
   /**
    * @param marker a file that exists while authentication is known to be enabled
+   * @param isRequired whether the console serves nobody without authentication
    */
-  public AccessCalls(Visitors visitors, Path marker, Refusals refusals, KnownBrowsers browsers) {
+  public AccessCalls(
+      Visitors visitors,
+      Path marker,
+      boolean isRequired,
+      Refusals refusals,
+      KnownBrowsers browsers) {
+    this.isRequired = isRequired;
     this.browsers = browsers;
     this.refusals = refusals;
     this.visitors = visitors;
-    this.mode = new AccessMode(visitors, marker);
+    this.mode = new AccessMode(visitors, marker, isRequired);
   }
 
   /** By their names. */
@@ -116,8 +124,32 @@ public final class AccessCalls {
     synchronized (inFlight) {
       inFlight.values().removeIf(CompletableFuture::isDone);
       return inFlight.computeIfAbsent(
-          token, shown -> visitors.send(shown, client -> identify(client.access(), shown)));
+          token, shown -> visitors.send(shown, client -> admit(identify(client.access(), shown))));
     }
+  }
+
+  private WhoAmIReply admit(WhoAmIReply who) throws IOException {
+    if (isRequired && !who.getIsClosed()) {
+      throw suspension();
+    }
+    return who;
+  }
+
+  /** Why nobody is served while {@link #isSuspended}. */
+  public static IOException suspension() {
+    return new IOException(
+        "this console serves nobody while the cluster's authentication is disabled: run `rialto"
+            + " access enable`, or start the console with --open");
+  }
+
+  /** Whether the console serves only while authentication is enabled. */
+  public boolean isRequired() {
+    return isRequired;
+  }
+
+  /** Whether authentication is required, and known to be disabled; asks no node. */
+  public boolean isSuspended() {
+    return isRequired && mode.isOpen();
   }
 
   private WhoAmIReply identify(AccessClient access, String token) throws IOException {
@@ -164,7 +196,7 @@ public final class AccessCalls {
   /**
    * Whether a log-in may do what a role may. On an open cluster everybody may do everything.
    *
-   * @return fails with an {@link IOException} if no node tells
+   * @return fails with an {@link IOException} if no node tells, or if it is suspended
    */
   public CompletableFuture<Boolean> isAtLeast(Role role, String token) {
     return whoIs(token)

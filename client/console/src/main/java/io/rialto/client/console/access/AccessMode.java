@@ -30,6 +30,7 @@ final class AccessMode {
 
   private final Visitors visitors;
   private final Path marker;
+  private final boolean isRequired;
 
   /** Written under this. */
   private volatile Mode mode;
@@ -39,8 +40,10 @@ final class AccessMode {
 
   /**
    * @param marker a file that exists while authentication is known to be enabled
+   * @param isRequired whether the console serves nobody without authentication
    */
-  AccessMode(Visitors visitors, Path marker) {
+  AccessMode(Visitors visitors, Path marker, boolean isRequired) {
+    this.isRequired = isRequired;
     this.visitors = visitors;
     this.marker = marker;
     mode = Files.exists(marker) ? Mode.CLOSED : Mode.UNKNOWN;
@@ -88,7 +91,9 @@ final class AccessMode {
   private synchronized boolean opens(WhoAmIReply who, ResultCode read, long closedCountBefore) {
     boolean isProven = read == ResultCode.OK || read == ResultCode.UNKNOWN_USER;
     boolean isSurvivor = mode == Mode.UNKNOWN && who.hasIsReplaying() && !who.getIsReplaying();
-    if ((isProven || isSurvivor) && closedCount == closedCountBefore) {
+    // Nodes deny the read to a console that lacks a certificate. That is enough to stop serving.
+    boolean isDenied = isRequired && read == ResultCode.PERMISSION_DENIED;
+    if ((isProven || isSurvivor || isDenied) && closedCount == closedCountBefore) {
       become(Mode.OPEN);
     }
     return isOpen();

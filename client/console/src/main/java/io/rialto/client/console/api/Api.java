@@ -111,7 +111,7 @@ public final class Api implements AutoCloseable {
     return Thread.ofPlatform().daemon().name("rialto-api").unstarted(task);
   }
 
-  /** By their paths. Event streams and waits end while the gateway drains. */
+  /** By their paths. Event streams and waits end while the gateway drains or is suspended. */
   public Map<String, Request.Handler> routes(BooleanSupplier isDraining) throws IOException {
     KeyOperations keys = new KeyOperations(cluster, threads);
     QueryWaits waits = new QueryWaits(reading, isDraining);

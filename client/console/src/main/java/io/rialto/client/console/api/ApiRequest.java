@@ -3,6 +3,7 @@ package io.rialto.client.console.api;
 import com.google.protobuf.ByteString;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.ClientProbe;
+import io.rialto.client.console.web.MissingToken;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.shape.CommandShape;
@@ -56,7 +57,7 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
   static String token(Request http) {
     String header = http.getHeaders().get(HttpHeader.AUTHORIZATION);
     Matcher bearer = BEARER.matcher(header == null ? "" : header);
-    return bearer.matches() ? bearer.group(1) : "";
+    return bearer.matches() ? bearer.group(1) : MissingToken.of(http);
   }
 
   String token() {

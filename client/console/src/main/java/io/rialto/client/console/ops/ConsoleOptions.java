@@ -111,6 +111,11 @@ public record ConsoleOptions(
     return listen.getAddress().isLoopbackAddress();
   }
 
+  /** Whether it is published without {@code --open}, and so serves only with authentication. */
+  public boolean needsAuthentication() {
+    return (!isOnLoopback() || proxy.isUsed()) && !isOpen;
+  }
+
   /** What the addresses of its pages begin with. */
   public String scheme() {
     return certificate == null ? "http" : "https";

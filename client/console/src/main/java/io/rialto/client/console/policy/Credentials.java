@@ -13,6 +13,6 @@ public interface Credentials {
   /** The user or machine behind a request, if that is known without asking a node. */
   Optional<String> identity(Request request);
 
-  /** Fails with an {@link java.io.IOException} if no node tells. */
+  /** Fails with an {@link java.io.IOException} if no node tells, or nobody is served. */
   CompletableFuture<Boolean> satisfy(Caller caller, Request request);
 }

@@ -47,8 +47,8 @@ public final class LogInCookie {
   }
 
   /**
-   * The token of a request; empty if it has none. In a console's first second any cluster's counts:
-   * nodes refuse what is not theirs.
+   * The token of a request; a {@link MissingToken} if it has none. In a console's first second any
+   * cluster's counts: nodes refuse what is not theirs.
    */
   public String token(Request request) {
     String name = name();
@@ -59,7 +59,8 @@ public final class LogInCookie {
         .map(HttpCookie::getValue)
         .findFirst()
         .map(SecretText::forwardedToken)
-        .orElse("");
+        .filter(token -> !token.isEmpty())
+        .orElseGet(() -> MissingToken.of(request));
   }
 
   /**

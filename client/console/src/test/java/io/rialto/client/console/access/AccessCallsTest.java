@@ -57,7 +57,7 @@ class AccessCallsTest {
   }
 
   private void restartTheConsole() {
-    access = new AccessCalls(visitors, folder.resolve("marker"), new Refusals(), BROWSERS);
+    access = new AccessCalls(visitors, folder.resolve("marker"), false, new Refusals(), BROWSERS);
   }
 
   @AfterEach

@@ -52,7 +52,11 @@ class InvitationSecretTest {
             ClientOptions.of(List.of("127.0.0.1:" + node.getPort())), ReadPreference.VOTERS)) {
       AccessCalls access =
           new AccessCalls(
-              visitors, folder.resolve("marker"), new Refusals(), new KnownBrowsers(text -> "x"));
+              visitors,
+              folder.resolve("marker"),
+              false,
+              new Refusals(),
+              new KnownBrowsers(text -> "x"));
       for (String call : List.of("check-invitation", "join")) {
         access.all().get(call).answer(PASTED).join();
       }

@@ -64,7 +64,7 @@ public final class AccessControl implements AutoCloseable {
         access,
         new InvitationService(machine, operations, passwords, state),
         new LoginLinkService(operations, access),
-        new RosterService(operations, passwords, state));
+        new RosterService(operations, passwords, state, transport));
   }
 
   private AccessService service(Reads reads, StreamedScans scans, Archive archive) {

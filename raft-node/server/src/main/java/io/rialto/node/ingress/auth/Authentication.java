@@ -9,6 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
@@ -19,6 +20,7 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.shape.SecretText;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,8 @@ import java.util.function.Supplier;
 /**
  * Finds out who makes a call, by the log-in that it carries. A log-in that this node has not
  * applied yet is waited for; one that does not count is refused here, in words. A caller without
- * one is an administrator only if this node has proof that authentication is disabled.
+ * one is an administrator only if this node has proof that authentication is disabled, and if the
+ * caller is no {@linkplain Origin#isStranger stranger}.
  */
 public final class Authentication {
 
@@ -44,6 +47,13 @@ public final class Authentication {
   /** On a forwarded call: the address from which it came to the follower. */
   public static final Metadata.Key<String> FROM =
       Metadata.Key.of("rialto-from", Metadata.ASCII_STRING_MARSHALLER);
+
+  /**
+   * On a forwarded call of a stranger, whom the follower's own certificate would otherwise cover.
+   * It only takes rights away, so it is believed of anybody.
+   */
+  public static final Metadata.Key<String> STRANGER =
+      Metadata.Key.of("rialto-stranger", Metadata.ASCII_STRING_MARSHALLER);
 
   private static final String SCHEME = "Bearer ";
   private static final Refusal NOT_HEARD_OF =
@@ -119,6 +129,9 @@ public final class Authentication {
               call,
               (isOpen, failure) -> decide(null, failure == null && isOpen, call, headers, next));
     }
+    if (given.equals(SCHEME + SecretText.NO_LOGIN)) {
+      return refusals.refuse(call, Identity.NEEDS_LOGIN);
+    }
     Token token;
     try {
       token = Token.parse(given.startsWith(SCHEME) ? given.substring(SCHEME.length()) : given);
@@ -187,21 +200,22 @@ public final class Authentication {
       ServerCall<Q, R> call,
       Metadata headers,
       ServerCallHandler<Q, R> next) {
+    boolean isStranger = Origin.of(call).isStranger() || headers.containsKey(STRANGER);
     Identity identity;
     try (StateView view = machine.briefView()) {
       if (!isStateBelieved && token != null && !includes(view, token)) {
         return refusals.refuse(call, NOT_HEARD_OF);
       }
-      identity = Identity.in(view, token);
-      if (!isStateBelieved && token == null && identity.refusal() == null) {
-        identity = Identity.UNKNOWN;
-      }
+      identity =
+          !isStateBelieved && token == null && !AccessReader.state(view).isClosed()
+              ? Identity.unknown(isStranger)
+              : Identity.in(view, token, isStranger);
       noteUse(identity, view);
     } catch (NotOpenException starting) {
       if (token != null || isAboutUsers(call)) {
         return refusals.refuse(call, Refusal.unavailable(starting.getMessage()));
       }
-      identity = Identity.UNKNOWN;
+      identity = Identity.unknown(isStranger);
     }
     if (token != null && identity.refusal() != null && !isForEverybody(call)) {
       return refusals.refuse(call, identity.refusal());
@@ -231,12 +245,13 @@ public final class Authentication {
    * Returns who shows a token, or "" for none, if this node leads and accepts it. Otherwise {@link
    * #authenticate} has to wait, or to say why not.
    */
-  public Optional<Identity> acceptedAtLeader(String token) {
+  public Optional<Identity> acceptedAtLeader(String token, Origin origin) {
     if (!machine.leadership().leading() || !machine.hasCaughtUp()) {
       return Optional.empty();
     }
     try (StateView view = machine.briefView()) {
-      Identity identity = Identity.in(view, token.isEmpty() ? null : Token.parse(token));
+      Identity identity =
+          Identity.in(view, token.isEmpty() ? null : Token.parse(token), origin.isStranger());
       noteUse(identity, view);
       return identity.refusal() == null ? Optional.of(identity) : Optional.empty();
     } catch (IllegalArgumentException | NotOpenException refusedThere) {

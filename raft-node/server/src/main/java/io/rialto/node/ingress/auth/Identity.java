@@ -19,10 +19,19 @@ import io.rialto.proto.trading.CommandKind;
  *
  * @param token null if none was shown
  * @param loggedIn null without a log-in that counts
- * @param refusal why nothing is answered; null for who is logged in, and for everybody while the
- *     cluster is open: without a log-in they are administrators
+ * @param refusal why nothing is answered; null for who is logged in, and for all but strangers
+ *     while the cluster is open: without a log-in they are administrators
+ * @param isStranger see {@link io.rialto.node.ops.Origin#isStranger}
  */
-public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
+public record Identity(Token token, LoggedIn loggedIn, Refusal refusal, boolean isStranger) {
+
+  static final Refusal NEEDS_LOGIN = Refusal.notLoggedIn("authentication is required");
+
+  /** Why a stranger is refused while authentication is disabled. */
+  private static final Refusal NEEDS_CERTIFICATE =
+      Refusal.denied(
+          "authentication is disabled, so a caller from another host needs a certificate: use"
+              + " --tls with a directory that `rialto certs DIR --client NAME` has made");
 
   /** A caller without a login, at a node whose state is missing or may be outdated. */
   static final Identity UNKNOWN =
@@ -33,16 +42,26 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
               "this node has not replayed its log yet, and does not know whether authentication is"
                   + " enabled"));
 
+  /** Of a caller who is no stranger, or whose token decides. */
+  public Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
+    this(token, loggedIn, refusal, false);
+  }
+
+  /** Like {@link #UNKNOWN}, for a caller who may be judged again by a later state. */
+  static Identity unknown(boolean isStranger) {
+    return new Identity(null, null, UNKNOWN.refusal, isStranger);
+  }
+
   /**
    * By the state that is viewed.
    *
    * @param token null for none
    */
-  static Identity in(StateView view, Token token) {
+  static Identity in(StateView view, Token token, boolean isStranger) {
     if (token == null) {
-      return AccessReader.state(view).isClosed()
-          ? refused(null, "authentication is required")
-          : new Identity(null, null, null);
+      Refusal refusal =
+          AccessReader.state(view).isClosed() ? NEEDS_LOGIN : isStranger ? NEEDS_CERTIFICATE : null;
+      return new Identity(null, null, refusal, isStranger);
     }
     if (ClusterLife.idIn(view) != token.life()) {
       return refused(token, "the cluster was recreated or restored since that login");
@@ -61,7 +80,7 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
 
   /** The same caller, by another state. */
   public Identity in(StateView view) {
-    return in(view, token);
+    return in(view, token, isStranger);
   }
 
   public Caller caller() {

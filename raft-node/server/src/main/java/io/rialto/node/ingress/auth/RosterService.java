@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Student;
 import io.rialto.node.machine.chassis.User;
+import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
@@ -39,12 +40,20 @@ import java.util.function.Consumer;
  */
 public final class RosterService extends RosterGrpc.RosterImplBase {
   private static final RosterReply KIND = RosterReply.getDefaultInstance();
+  private static final Refusal NEEDS_TLS =
+      Refusal.invalid(
+          "without TLS, every program on this host can act as a node and read students' names. Use a"
+              + " cluster with TLS (cluster up --secure or --contest), or, if you trust those"
+              + " programs, start the nodes with --open or RIALTO_OPEN=true");
 
   private final AccessOperations operations;
   private final Passwords passwords;
   private final CurrentState state;
+  private final Transport transport;
 
-  RosterService(AccessOperations operations, Passwords passwords, CurrentState state) {
+  RosterService(
+      AccessOperations operations, Passwords passwords, CurrentState state, Transport transport) {
+    this.transport = transport;
     this.operations = operations;
     this.passwords = passwords;
     this.state = state;
@@ -118,6 +127,11 @@ public final class RosterService extends RosterGrpc.RosterImplBase {
         out,
         KIND,
         caller -> {
+          if (!transport.trustsNodes()
+              && request.getChangesList().stream().anyMatch(RosterService::identifies)) {
+            AccessOperations.refuse(out, KIND, NEEDS_TLS);
+            return;
+          }
           PutStudents.Builder order = PutStudents.newBuilder();
           if (request.hasRevision()) {
             order.setRevision(request.getRevision());
@@ -135,6 +149,13 @@ public final class RosterService extends RosterGrpc.RosterImplBase {
               KIND,
               RosterService::reply);
         });
+  }
+
+  /** A change that only erases is always allowed. */
+  private static boolean identifies(StudentChange change) {
+    return !change.getDetails().getName().isEmpty()
+        || !change.getDetails().getNumber().isEmpty()
+        || !change.getImportedAs().getName().isEmpty();
   }
 
   private static LoggedStudent logged(StudentChange change) {

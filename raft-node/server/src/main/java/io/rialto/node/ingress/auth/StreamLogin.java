@@ -40,7 +40,7 @@ public final class StreamLogin {
   /** Who the caller is by now. */
   public synchronized Identity identity() {
     if (identity.token() == null && !machine.hasCaughtUp()) {
-      return Identity.UNKNOWN;
+      return Identity.unknown(identity.isStranger());
     }
     long now = clock.nanos();
     try {

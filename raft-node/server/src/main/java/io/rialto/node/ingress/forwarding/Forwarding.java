@@ -90,7 +90,11 @@ public final class Forwarding {
     }
     Metadata toLeader = new Metadata();
     toLeader.put(FORWARDED, leaders.nodeId());
-    toLeader.put(Authentication.FROM, Origin.of(call).address());
+    Origin origin = Origin.of(call);
+    toLeader.put(Authentication.FROM, origin.address());
+    if (origin.isStranger()) {
+      toLeader.put(Authentication.STRANGER, "true");
+    }
     String logIn = headers.get(Authentication.AUTHORIZATION);
     if (logIn != null) {
       toLeader.put(Authentication.AUTHORIZATION, logIn);

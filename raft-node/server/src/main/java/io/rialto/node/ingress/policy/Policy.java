@@ -11,7 +11,10 @@ package io.rialto.node.ingress.policy;
 public record Policy(
     Audience audience, Route route, int requestBytesMax, int callsMax, int callsPerCallerMax) {
 
-  /** Who may call a method. While authentication is disabled, everybody is an administrator. */
+  /**
+   * Who may call a method. While authentication is disabled, everybody but a {@linkplain
+   * io.rialto.node.ops.Origin#isStranger stranger} is an administrator.
+   */
   public enum Audience {
     /** Anyone; a token is not looked at. */
     PUBLIC,

@@ -115,7 +115,7 @@ public final class PolicyInterceptor implements ServerInterceptor {
   public Optional<CommandPass> passOf(String token, ServerCall<?, ?> batch) {
     MethodDescriptor<?, ?> method = TradingGrpc.getExecuteMethod();
     return authentication
-        .acceptedAtLeader(token)
+        .acceptedAtLeader(token, Origin.of(batch))
         .filter(identity -> refusal(PolicyTable.of(method), identity, method) == null)
         .map(
             identity ->

@@ -15,6 +15,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CloseRequest;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
@@ -55,6 +56,22 @@ class AuthenticationTest {
   @Test
   void aLeaderServesNoTokenFromBeyondItsLog() throws Exception {
     requireNotHeardOf(read(leader, fromBeyondTheLog()).get());
+  }
+
+  @Test
+  void theStandInForAMissingTokenIsRefusedAlsoWhileAuthenticationIsDisabled() throws Exception {
+    Metadata header = new Metadata();
+    header.put(Authentication.AUTHORIZATION, "Bearer " + SecretText.NO_LOGIN);
+    try (TestNode open = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.logOf(10))) {
+      SummaryReply reply =
+          open.futures()
+              .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header))
+              .summary(SummaryRequest.newBuilder().setUser("alice").build())
+              .get();
+
+      assertThat(reply.getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
+      assertThat(reply.getMessage()).contains("authentication is required");
+    }
   }
 
   @Tag("full")

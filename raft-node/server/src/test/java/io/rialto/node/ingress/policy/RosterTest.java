@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Futures;
 import io.grpc.Channel;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.offline.EntryText;
 import io.rialto.node.ops.Limits;
@@ -32,6 +33,7 @@ import io.rialto.proto.roster.Student;
 import io.rialto.proto.roster.StudentChange;
 import io.rialto.proto.roster.StudentPage;
 import io.rialto.proto.trading.ResultCode;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The class list, cards and login links over gRPC. {@code RosterRulesTest} has their rules. */
 class RosterTest {
@@ -63,6 +66,25 @@ class RosterTest {
                 .setLifeMillis(TimeUnit.DAYS.toMillis(1))
                 .setGroup(group)
                 .build());
+  }
+
+  @Test
+  void aNodeWithoutTlsStoresNoNameOrNumberButErasesThem(@TempDir Path work) {
+    try (NodeCluster cluster = new NodeCluster(work, "n1")) {
+      cluster.startAll();
+      cluster.awaitReady();
+      ClassCalls root = new ClassCalls(new Callers(cluster.channel("n1")).root);
+      StudentChange nameless = StudentChange.newBuilder().setUser("cy").setIsNew(true).build();
+
+      for (StudentChange change : List.of(ANN, imported("cy", "", "0046", ""))) {
+        RosterReply refused = root.put(change);
+        assertThat(refused.getCode()).isEqualTo(ResultCode.INVALID_ARGUMENT);
+        assertThat(refused.getMessage()).contains("without TLS", "--secure", "--open");
+      }
+      assertThat(root.put(nameless).getCode()).isEqualTo(ResultCode.OK);
+      assertThat(root.put(nameless.toBuilder().setIsNew(false).build()).getCode())
+          .isEqualTo(ResultCode.OK);
+    }
   }
 
   @Test
