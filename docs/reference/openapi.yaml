@@ -7,8 +7,8 @@ info:
     Any gateway serves any request. Version 1 may gain fields and routes, and never loses or renames one.
     Money is a decimal string, and a time is in milliseconds since the Unix epoch.
 
-    After 429, 503, 504 or no answer, send the same request again with the same `Idempotency-Key`. **A key lasts ten minutes**, so stop
-    nine minutes after the first attempt, and read the history instead. The `clientId` of an order or a transfer lasts longer.
+    After 429, 503, 504 or no answer, send the same request again with the same `Idempotency-Key`. A key lasts 30 days by default, as
+    does the `clientId` of an order or a transfer. Before storage format 11 a key lasts ten minutes, so stop after nine.
 servers:
   - url: /api/v1
 security:
@@ -1162,7 +1162,7 @@ components:
         clientIdRetentionMillis:
           type: integer
           format: int64
-          description: How long a transfer or an ended order is kept with its `clientId`, from 10 minutes to 3,650 days.
+          description: How long a transfer or an ended order is kept with its `clientId`, and how long an `Idempotency-Key` lasts, from 10 minutes to 3,650 days.
         deposits: {type: string, enum: [anyone, administrators]}
         startingCash: {$ref: "#/components/schemas/Money"}
         fills: {type: string, enum: [latest-price, next-price]}

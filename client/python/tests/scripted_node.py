@@ -54,6 +54,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.leader = ""
         self.whenever_asked: Callable[[], None] = lambda: None
         self.members: list[str] = []
+        self.request_id_retention_millis = 0
         self.status_tokens: list[str] = []
         self._status_asked = threading.Condition()
         self.new_passwords: list[access_pb2.SetPasswordRequest] = []
@@ -90,6 +91,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
             ready=True,
             members=members,
             role="LEADER",
+            request_id_retention_millis=self.request_id_retention_millis,
         )
 
     def Stream(self, batches: Iterator[trading.CommandBatch], context: Any) -> Iterator[trading.ReplyBatch]:

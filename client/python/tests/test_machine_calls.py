@@ -5,6 +5,7 @@ from __future__ import annotations
 import importlib
 import math
 import re
+import re
 import signal
 import threading
 import time
@@ -24,6 +25,7 @@ from test_other_schemas import compile_all
 
 from rialto import Client, Consistency, RejectedError, ResultCode, RetryError, UnknownCallOutcomeError, _limits
 from rialto._contract import trading_pb2 as trading
+from rialto._request_ids import Report, RequestRetention
 from rialto._unknown_requests import RetryWindow, UnknownRequests
 from rialto.replies import CallReply
 
@@ -109,6 +111,45 @@ def test_a_request_id_is_not_sent_once_it_may_expire(
     with pytest.raises(UnknownCallOutcomeError, match="'r-1' may expire, so query the state"):
         client.call("ada", locks.RenewRequest(), locks.Claim, request_id="r-1")
     assert len(node.requests) == 2
+
+
+def test_a_cluster_of_format_11_is_asked_for_longer(
+    locks: Any, start_node: StartNode, connect: Connect, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_limits, "MEMBERS_ASKED_SECONDS", 0.01)
+    node = start_node(Lost(), DENIED, trading.Reply(duplicate=True))
+    node.request_id_retention_millis = 30 * 86_400_000
+    client = connect(node)
+    node.wait_until_heard()
+    with pytest.raises(UnknownCallOutcomeError):
+        client.call("ada", locks.RenewRequest(), locks.Claim, request_id="r-1")
+    end_retry_windows("time", monkeypatch)
+    assert client.call("ada", locks.RenewRequest(), locks.Claim, request_id="r-1").duplicate
+
+
+def test_an_upgrade_that_is_reported_too_late_opens_no_window() -> None:
+    retention = RequestRetention()
+    window = RetryWindow(retention)
+    retention.report = Report(30 * 86_400, time.monotonic(), time.time() + _limits.CALL_RETRY_SECONDS_MAX + 1)
+    assert window.seconds_left() <= _limits.CALL_RETRY_SECONDS_MAX
+
+
+def test_a_drawn_id_follows_the_clusters_clock_until_it_may_have_been_applied(
+    locks: Any, start_node: StartNode, connect: Connect
+) -> None:
+    early, late = (trading.Reply(code="UNAVAILABLE", cluster_time_millis=each * 10**12) for each in (1, 3))
+    node = start_node(early, Lost(), late, DENIED)
+    with pytest.raises(UnknownCallOutcomeError) as unknown:
+        connect(node).call("ada", locks.RenewRequest(), locks.Claim)
+    assert re.fullmatch(r"rialto-t1000000\d{6}-[0-9a-f]{32}", unknown.value.request_id)
+    assert [each.request_id for each in node.requests[1:]] == [unknown.value.request_id] * 3
+
+
+def test_an_id_that_is_too_old_is_unknown_at_once(locks: Any, start_node: StartNode, connect: Connect) -> None:
+    node = start_node(trading.Reply(code="UNKNOWN_OUTCOME", reason="REQUEST_ID_TOO_OLD"), trading.Reply())
+    with pytest.raises(UnknownCallOutcomeError, match="query the state"):
+        connect(node).call("ada", locks.RenewRequest(), locks.Claim, request_id=f"rialto-t{1:013}-{1:032}")
+    assert len(node.requests) == 1
 
 
 def test_a_host_that_was_suspended_does_not_retry(

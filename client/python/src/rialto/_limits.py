@@ -11,7 +11,9 @@ EVENT_PAGE_MAX = 1000
 EVENT_WAIT_SECONDS_MAX = 3.0
 """How long a node holds a request for events, or a query that awaits a change."""
 CALL_RETRY_SECONDS_MAX = 480.0
-"""How long a command without a session is resent: less than the retention of request ids and client ids."""
+"""How long a command without a session is resent, unless it has a request id and the cluster reports format 11."""
+REQUEST_DATE_SKEW_SECONDS_MAX = 20.0
+"""An id of the client's own is drawn again if it is unused, and its date is off by more."""
 UNKNOWN_REQUESTS_MAX = 10_000
 """Requests of unknown outcome whose retry window a client remembers."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-import uuid
 from typing import Any, TypeVar
 
 from google.protobuf.descriptor_pb2 import MethodOptions
@@ -12,6 +11,7 @@ from google.protobuf.message import DecodeError, Message
 from . import _limits
 from ._contract import trading_pb2 as trading
 from ._desk import rejection
+from ._request_ids import text_of
 from ._typed_calls import TypedCalls
 from .codes import Consistency
 from .errors import RejectedError, RialtoError
@@ -23,17 +23,16 @@ M = TypeVar("M", bound=Message)
 def call(calls: TypedCalls, user: str, request: Message, reply_type: type[M], request_id: str | None) -> CallReply[M]:
     """As `Client.call`."""
     _require_method(request, reply_type, is_query=False)
-    if request_id is None:
-        request_id = str(uuid.uuid4())
-    elif not request_id:
+    if request_id is not None and not request_id:
         # A node would take it for none, and apply each retry.
         raise ValueError("a request id must not be empty")
+    sent_id = request_id or calls.dated_id()
     try:
-        reply = calls.command(user, request, request_id, shows_id=True)
+        reply = calls.command(user, request, sent_id, shows_id=True)
     except RialtoError:
         raise
     except BaseException as interruption:
-        vars(interruption)["rialto_request_id"] = request_id
+        vars(interruption)["rialto_request_id"] = text_of(sent_id)
         raise
     if reply.code != trading.OK:
         raise rejection(reply)

@@ -11,6 +11,7 @@ from ._contract.cluster_pb2 import NodeStatus, StatusRequest
 from ._endpoints import EndpointRing
 from ._members import Members
 from ._methods import STATUS, NoReplyError
+from ._request_ids import RequestRetention
 
 
 class MemberWatch:
@@ -21,8 +22,14 @@ class MemberWatch:
     """
 
     def __init__(
-        self, given: Sequence[str], ring: EndpointRing, connections: Connections, closing: threading.Event
+        self,
+        given: Sequence[str],
+        ring: EndpointRing,
+        connections: Connections,
+        closing: threading.Event,
+        retention: RequestRetention,
     ) -> None:
+        self._retention = retention
         self._members = Members(given)
         self._ring = ring
         self._connections = connections
@@ -54,6 +61,7 @@ class MemberWatch:
 
     def _learn(self, answers: dict[str, NodeStatus]) -> None:
         self._members.heard(answers)
+        self._retention.heard(self._members.own_statuses)
         self._ring.learn(self._members.reached, self._members.strangers, answers.keys())
 
     def _ask_all(self, endpoints: Sequence[str]) -> dict[str, NodeStatus]:

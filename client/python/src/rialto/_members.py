@@ -21,6 +21,7 @@ class Members:
     def __init__(self, given: Sequence[str]) -> None:
         self.reached: list[str] = []
         self.strangers: set[str] = set()
+        self.own_statuses: list[NodeStatus] = []
         self._given = tuple(given)
         self._named: list[str] = []
         self._named_log_index = 0
@@ -37,6 +38,7 @@ class Members:
             self._adopt_a_cluster(answers)
         own = {endpoint: status for endpoint, status in answers.items() if self._is_own(status)}
         others = {endpoint for endpoint, status in answers.items() if self._is_other(status)}
+        self.own_statuses = list(own.values())
         if own:
             self._take_names(max(own.values(), key=lambda status: status.applied_log_index))
         still_members = [each for each in self.reached if each in self._named and each not in others]

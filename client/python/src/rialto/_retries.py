@@ -19,6 +19,7 @@ from ._endpoints import EndpointRing
 from ._identity import Identity
 from ._methods import Answer, Coded, Metadata, Method, NoReplyError
 from ._rate_limit import RateLimit
+from ._request_ids import TOO_OLD
 from ._signals import off_main_thread
 from .codes import Family, ResultCode, name_of
 from .errors import RejectedError, RetryError, RialtoError
@@ -88,12 +89,19 @@ class Calls:
         self.rate_limits = (self.commands_limit, self.lookups_limit)
 
     def call(
-        self, method: Method[Q, R], request: Callable[[], Q], deadline: float, *, is_uncertain: bool = False
+        self,
+        method: Method[Q, R],
+        request: Callable[[], Q],
+        deadline: float,
+        *,
+        is_uncertain: bool = False,
+        if_unused: Callable[[], None] = lambda: None,
     ) -> Ending[R]:
         """Blocks until a reply settles the call or the deadline is there, in the time of `time.monotonic`.
 
         `request` is asked for each attempt. Raises RejectedError or RetryError if it is too large or there is no login
         for it, and surely nothing has happened. `is_uncertain`: an earlier call of it may have taken effect.
+        `if_unused` runs on the caller's thread before each retry, while surely nothing has happened.
         """
         first: Any = request()
         require_small(first)
@@ -102,6 +110,8 @@ class Calls:
         try:
             ending = attempts.next()
             while ending is None:
+                if attempts.did_nothing():
+                    if_unused()
                 ending = attempts.next()
             return ending
         finally:
@@ -144,6 +154,10 @@ class _Attempts(Generic[Q, R]):
         self._trouble = ""
         self._failures_in_a_row = 0
         self._pauses_asked_in_a_row = 0
+
+    def did_nothing(self) -> bool:
+        """Whether no attempt so far can have taken effect."""
+        return not self._is_uncertain
 
     def next(self) -> Ending[R] | None:
         """Makes the next attempt, and waits as long as it asks for."""
@@ -238,6 +252,8 @@ class _Attempts(Generic[Q, R]):
             self._trouble = f"{endpoint}: {coded.message}"
         if family is Family.UNKNOWN:
             self._is_uncertain = True
+            if getattr(coded, "reason", "") == TOO_OLD:
+                return Ending(answer.reply, False, True, coded.message)
         else:
             self._refusal = coded
         return self._refused(endpoint, coded)

@@ -10,6 +10,7 @@ from typing import Any
 from ._contract import trading_pb2 as trading
 from ._gate import Gate
 from ._methods import EXECUTE, POLL, QUERY, Method
+from ._request_ids import TOO_OLD, DatedId, RequestRetention, text_of
 from ._retries import Calls
 from ._seen_log import Question, SeenLog
 from ._unknown_requests import RetryWindow, UnknownRequests
@@ -28,25 +29,41 @@ class TypedCalls:
         self._gate = gate
         self._clock_offset_millis = 0
         self._unknown = UnknownRequests()
+        self.retention = RequestRetention()
 
-    def command(self, user: str, request: Any, request_id: str = "", *, shows_id: bool = False) -> trading.Reply:
+    def dated_id(self) -> DatedId:
+        """A new request id for `command`."""
+        drawn = DatedId()
+        drawn.renew(self._cluster_millis())
+        return drawn
+
+    def command(
+        self, user: str, request: Any, request_id: str | DatedId = "", *, shows_id: bool = False
+    ) -> trading.Reply:
         """Without a request id, the request must be idempotent by itself. With `shows_id`, the caller's user settles an
         unknown outcome by passing the id again."""
         with self._gate.call():
             return self._command(user, request, request_id, shows_id)
 
-    def _command(self, user: str, request: Any, request_id: str, shows_id: bool) -> trading.Reply:
+    def _command(self, user: str, request: Any, request_id: str | DatedId, shows_id: bool) -> trading.Reply:
         command = trading.Command(user=user, call=_call_of(request))
-        shown_id = request_id if shows_id else ""
+        shown_id = text_of(request_id) if shows_id else ""
         earlier = self._unknown.window_of(shown_id, command)
-        window = earlier or RetryWindow()
+        window = earlier or RetryWindow(self.retention if request_id else None)
+
+        def renew_id() -> None:
+            # A wrong clock or an outage must not make the cluster refuse an id that was never used.
+            nonlocal shown_id
+            if isinstance(request_id, DatedId):
+                request_id.renew(self._cluster_millis())
+                shown_id = request_id.text if shows_id else ""
 
         def attempt() -> trading.ExecuteRequest:
             # The leader refuses a delayed attempt, which could otherwise outlive its client id.
-            sent_millis = _now_millis() + self._clock_offset_millis
+            sent_millis = self._cluster_millis()
             if not window.seconds_left():
                 raise RetryError(ResultCode.UNAVAILABLE, "the time for retries is over")
-            return trading.ExecuteRequest(request_id=request_id, command=command, sent_millis=sent_millis)
+            return trading.ExecuteRequest(request_id=text_of(request_id), command=command, sent_millis=sent_millis)
 
         if earlier is not None and not earlier.seconds_left():
             raise _unknown(shown_id, window, "it was not sent again")
@@ -54,7 +71,9 @@ class TypedCalls:
         method = EXECUTE.reading(self._correct_clock)
         try:
             with self._gate.command():
-                ending = self._calls.call(method, attempt, deadline, is_uncertain=earlier is not None)
+                ending = self._calls.call(
+                    method, attempt, deadline, is_uncertain=earlier is not None, if_unused=renew_id
+                )
         except BaseException as error:
             # A signal handler can raise anywhere.
             if not isinstance(error, RialtoError):
@@ -62,6 +81,8 @@ class TypedCalls:
             elif earlier is not None:
                 raise _unknown(shown_id, window, error.message) from error
             raise
+        if ending.reply is not None and ending.reply.reason == TOO_OLD and not ending.is_settled:
+            raise _too_old(shown_id, ending.reply)
         if ending.reply is not None and ending.is_settled:
             if earlier is not None:
                 self._unknown.forget(shown_id, command)
@@ -117,6 +138,9 @@ class TypedCalls:
             raise ending.retry_error("no node could answer")
         return ending.reply
 
+    def _cluster_millis(self) -> int:
+        return _now_millis() + self._clock_offset_millis
+
     def _correct_clock(self, reply: trading.Reply) -> trading.Reply:
         if reply.cluster_time_millis:
             self._clock_offset_millis = reply.cluster_time_millis - _now_millis()
@@ -131,6 +155,12 @@ def _unknown(request_id: str, window: RetryWindow, trouble: str) -> UnknownCallO
         advice = f"the request id {request_id!r} may expire, so query the state to learn which"
     message = f"it may or may not have been applied; {advice} ({trouble})"
     unknown = UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, message)
+    unknown.request_id = request_id
+    return unknown
+
+
+def _too_old(request_id: str, reply: trading.Reply) -> UnknownCallOutcomeError:
+    unknown = UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, f"{reply.message}; query the state to learn which")
     unknown.request_id = request_id
     return unknown
 

@@ -8,19 +8,31 @@ import time
 
 from . import _limits
 from ._contract import trading_pb2 as trading
+from ._request_ids import RequestRetention
 
 
 class RetryWindow:
     """Measured on both clocks: the monotonic one stops while the host is suspended, and the other can be set back."""
 
-    def __init__(self) -> None:
+    def __init__(self, retention: RequestRetention | None = None) -> None:
+        """Without a `retention`, as for a client id, it has the shortest length."""
+        self._retention = retention
         self._opened = time.monotonic()
         self._opened_wall = time.time()
 
     def seconds_left(self) -> float:
         """0 once it is over."""
-        age = max(time.monotonic() - self._opened, time.time() - self._opened_wall)
-        return max(0.0, _limits.CALL_RETRY_SECONDS_MAX - age)
+        return max(0.0, self._seconds() - self._age_at(time.monotonic(), time.time()))
+
+    def _seconds(self) -> float:
+        """An upgrade that is reported too late may have come after the id was forgotten."""
+        report = self._retention.report if self._retention else None
+        if report and self._age_at(report.since, report.since_wall) < _limits.CALL_RETRY_SECONDS_MAX:
+            return 0.9 * report.seconds
+        return _limits.CALL_RETRY_SECONDS_MAX
+
+    def _age_at(self, monotonic: float, wall: float) -> float:
+        return max(monotonic - self._opened, wall - self._opened_wall)
 
 
 class UnknownRequests:

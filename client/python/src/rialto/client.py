@@ -106,7 +106,9 @@ class Client:
         self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._gate)
         self._typed_calls = TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._gate)
         self._trading = Trading(self._typed_calls)
-        self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
+        self._member_watch = MemberWatch(
+            endpoints, self._ring, self._connections, self._closing, self._typed_calls.retention
+        )
         self._member_watch.start()
         self._silence_watch = threading.Thread(
             target=watch_silence, args=(self._connections, self._closing), name="rialto-silence", daemon=True
@@ -132,12 +134,12 @@ class Client:
 
         `request` and `reply_type` are of the classes that protoc has generated from the state machine's schema. If the
         schema rules them out, TypeError is raised and nothing is sent. `request_id` has 1 to 64 printable ASCII
-        characters, and is random by default.
+        characters, and lasts 30 days by default, or 10 minutes before storage format 11. Without one the client draws
+        an id that lasts 10 minutes, and that format 11 then refuses.
 
         Raises RejectedError, whose `detail` is the rule's reason, RetryError, or UnknownCallOutcomeError. To settle
-        the latter, repeat the call with the error's `request_id`. This client refuses to do so after 8 minutes; a
-        repeat by another must end within nine minutes of the first call's start. An exception from a signal handler
-        has the id as `rialto_request_id`.
+        the latter, repeat the call with the error's `request_id`. This client refuses to do so once that could
+        apply the command twice. An exception from a signal handler has the id as `rialto_request_id`.
         """
         return _machine_calls.call(self._typed_calls, user, request, reply_type, request_id)
 

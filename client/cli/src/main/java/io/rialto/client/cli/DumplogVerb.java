@@ -240,7 +240,7 @@ final class DumplogVerb implements Callable<Integer> {
       console.printJson(ReplyJson.of(command, requestId, result));
     } else {
       new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId, request));
-      RepeatAdvice.afterRetry(result.kind(), request).ifPresent(console::complain);
+      RepeatAdvice.afterRetry(client, result.kind(), request).ifPresent(console::complain);
     }
   }
 

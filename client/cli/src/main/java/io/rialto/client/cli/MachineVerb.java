@@ -185,7 +185,7 @@ final class MachineVerb implements Callable<Integer> {
             outcome,
             requestId == null ? "ask again" : RepeatAdvice.of(client, requestId, request),
             console);
-        RepeatAdvice.afterRetry(kind, request).ifPresent(console::complain);
+        RepeatAdvice.afterRetry(client, kind, request).ifPresent(console::complain);
       }
       return outcome.hasTimedOut() ? ExitCodes.RETRY : ExitCodes.of(kind);
     } catch (NoClusterException fault) {

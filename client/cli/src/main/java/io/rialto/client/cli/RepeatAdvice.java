@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.files.StandardOutput;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -10,26 +11,23 @@ import java.util.Optional;
  * run that was given the id cannot know when the first run with that id started.
  */
 final class RepeatAdvice {
-  /** One rule for the help and for messages. */
-  static final String RULE = "must end within nine minutes of the start of the first run";
-
   private static final String OTHERWISE =
       ", or the command could be applied twice. After that, read the account or the audit log";
 
   private RepeatAdvice() {}
 
   static String of(RialtoClient client, String requestId, RequestOptions request) {
-    long minutes = client.safeToRepeatFor(requestId).toMinutes();
-    if (minutes == 0) {
-      return "do not run it again: its request id is about to expire, and it could be applied twice."
+    Duration left = client.safeToRepeatFor(requestId);
+    if (left.toMinutes() == 0) {
+      return "do not run it again: its request id is too old to settle it safely."
           + " Read the account or the audit log to learn the outcome";
     }
     return "run it again with --request-id "
         + requestId
         + " to learn it. That run "
         + (request.id().isPresent()
-            ? RULE + " with this id"
-            : "must end within " + minutes + (minutes == 1 ? " minute" : " minutes") + " from now")
+            ? rule(client) + " with this id"
+            : "must end within " + roundedDown(left) + " from now")
         + OTHERWISE;
   }
 
@@ -39,7 +37,8 @@ final class RepeatAdvice {
   }
 
   /** That this run did nothing says nothing about an earlier run with the same id. */
-  static Optional<String> afterRetry(CommandResult.Kind kind, RequestOptions request) {
+  static Optional<String> afterRetry(
+      RialtoClient client, CommandResult.Kind kind, RequestOptions request) {
     return request
         .id()
         .filter(id -> kind == CommandResult.Kind.RETRY)
@@ -48,7 +47,21 @@ final class RepeatAdvice {
                 "if an earlier run with --request-id "
                     + id
                     + " had an unknown outcome, it still has. The next run "
-                    + RULE
+                    + rule(client)
                     + OTHERWISE);
+  }
+
+  private static String rule(RialtoClient client) {
+    // No request has the empty id, so it has the whole time.
+    return "must end within "
+        + roundedDown(client.safeToRepeatFor(""))
+        + " of the start of the first run";
+  }
+
+  private static String roundedDown(Duration time) {
+    if (time.toDays() >= 2) {
+      return time.toDays() + " days";
+    }
+    return time.toMinutes() + (time.toMinutes() == 1 ? " minute" : " minutes");
   }
 }

@@ -25,9 +25,8 @@ final class RequestOptions {
       paramLabel = "ID",
       description =
           "Idempotency key: a command is applied at most once per id. To learn the outcome"
-              + " of an earlier command, run it again with the same id. That run "
-              + RepeatAdvice.RULE
-              + " (default: a new id).")
+              + " of an earlier command, run it again with the same id. An id lasts 30 days by"
+              + " default, and 10 minutes before storage format 11 (default: a new id).")
   private String id;
 
   /** The transaction number; 0 if none was given. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
@@ -202,7 +203,7 @@ class TradingCommandsTest {
     assertThat(unknown.exitCode()).isEqualTo(4);
     assertThat(unknown.error())
         .as("this may be a repeat, so the time is counted from the first run")
-        .contains("outcome unknown", "--request-id again", "nine minutes of the start of the first")
+        .contains("outcome unknown", "--request-id again", "9 minutes of the start of the first")
         .doesNotContain("from now");
   }
 
@@ -215,12 +216,33 @@ class TradingCommandsTest {
   }
 
   @Test
+  void aClusterOfFormat11GivesARepeatWeeks() {
+    node.status = node.status.toBuilder().setRequestIdRetentionMillis(30 * 86_400_000L).build();
+    node.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
+    CommandLineRun run =
+        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--deadline", "30");
+    assertThat(run.error()).contains("That run must end within 26 days from now");
+  }
+
+  @Test
+  void anIdThatIsTooOldDoesNotSayThatNothingHappened() {
+    node.refusal =
+        () ->
+            ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME).toBuilder()
+                .setReason(RequestIds.TOO_OLD)
+                .build();
+    CommandLineRun run = run("add", "alice", "5", "--request-id", RequestIds.dated(1));
+    assertThat(run.exitCode()).isEqualTo(4);
+    assertThat(run.error()).contains("do not run it again").doesNotContain("nothing happened");
+  }
+
+  @Test
   void aRepeatThatDidNothingDoesNotSettleTheFirstRun() {
     node.refusal = () -> ScriptedLog.refusal(ResultCode.OVERLOADED);
     CommandLineRun run =
         CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--request-id", "again");
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.error()).contains("it still has", "nine minutes of the start of the first");
+    assertThat(run.error()).contains("it still has", "9 minutes of the start of the first");
   }
 
   @Test

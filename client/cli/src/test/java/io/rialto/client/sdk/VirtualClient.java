@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import io.rialto.client.scripted.InMemoryNetwork;
 import io.rialto.client.scripted.InMemoryServer;
+import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.scripted.VirtualClock;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,7 +16,11 @@ public final class VirtualClient extends VirtualClock implements Scheduler {
   public static RialtoClient connect(ClientOptions options, InMemoryServer server) {
     VirtualClient clock = new VirtualClient();
     InMemoryNetwork network = new InMemoryNetwork(clock, List.of(server));
-    return new RialtoClient(
-        options, new Wires(options, clock, network::open, new SplittableRandom(1)));
+    Wires wires = new Wires(options, clock, network::open, new SplittableRandom(1));
+    // In place of a MemberWatch, whose timer would keep virtual time running.
+    if (server instanceof ScriptedNode node) {
+      wires.requestRetention().heard(node.status);
+    }
+    return new RialtoClient(options, wires);
   }
 }

@@ -94,6 +94,11 @@ final class Broadcast {
     about.put("clusterId", latest.clusterId());
     about.put("environment", options.environment());
     about.put("isOpenToAll", !isClosed && !options.isOnLoopback());
+    latest
+        .leader()
+        .ifPresent(
+            node ->
+                about.put("requestIdRetentionMillis", node.latest().getRequestIdRetentionMillis()));
     options.others().forEach(about.putArray("others")::add);
     return about;
   }

@@ -69,8 +69,14 @@ final class ClientLimits {
   /** A larger request is rejected unsent; no valid one reaches this. */
   static final int REQUEST_BYTES_MAX = 66 * 1024;
 
-  /** A request id is sent for this long after it may have been applied; nodes keep it 10 min. */
+  /**
+   * A request id is sent for this long after it may have been applied, until the cluster reports
+   * storage format 11. Earlier formats keep it 10 min.
+   */
   static final long REQUEST_RETRY_MILLIS_MAX = 9 * 60_000;
+
+  /** An id of the client's own is drawn again if it is unused, and its date is off by more. */
+  static final long REQUEST_DATE_SKEW_MILLIS_MAX = 20_000;
 
   /** One call resends an order or a transfer for this long; nodes keep its id 10 min or more. */
   static final long CALL_RETRY_MILLIS_MAX = 8 * 60_000;

@@ -138,7 +138,11 @@ public final class GatewayClient implements AutoCloseable {
 
   private CompletableFuture<CommandResult> send(String token, String requestId, Command command) {
     return commands.send(
-        wiresOf(token), unknownRequests, requestId, command, options.deadlineNanos());
+        wiresOf(token),
+        unknownRequests,
+        new RequestId.Given(requestId),
+        command,
+        options.deadlineNanos());
   }
 
   /** See {@link RialtoClient#summary}. All callers share one session for {@code SESSION} reads. */

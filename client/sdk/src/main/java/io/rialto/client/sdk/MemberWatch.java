@@ -52,6 +52,7 @@ final class MemberWatch {
       turn++;
     } else {
       turn = 0;
+      wires.requestRetention().heard(status);
       known = Incarnations.of(status) == 0 ? known : status;
       looksUnserved = status.getReady() ? 0 : looksUnserved;
       if (status.getMembersCount() > 0) {

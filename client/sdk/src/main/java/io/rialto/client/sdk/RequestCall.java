@@ -1,5 +1,7 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.shape.RequestIds;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -7,16 +9,17 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.function.Consumer;
 
 /**
- * A command with a request id. The cluster forgets the id ten minutes after it applied the command,
- * so from the first attempt that may have been applied, the retries have less than that, whatever
- * the deadline is. Each attempt carries a timestamp, so that the leader refuses one that was held
- * up on its way. Loop thread only, but for {@link #start}.
+ * A command with a request id. The cluster forgets the id some time after it applied the command,
+ * so from the first attempt that may have been applied, the retries have only a {@link
+ * RetryWindow}, whatever the deadline is. Each attempt carries a timestamp, so that the leader
+ * refuses one that was held up on its way. Loop thread only, but for {@link #start}.
  */
 final class RequestCall implements RetryingCall.Reading<Reply> {
 
   private final Wires wires;
   private final UnknownRequests unknown;
-  private final ExecuteRequest request;
+  private final RequestId id;
+  private ExecuteRequest request;
 
   /** The window that the latest attempt opens if it ends without a reply. */
   private RetryWindow latest;
@@ -24,10 +27,15 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
   /** Null while no attempt, of this call or an earlier one, can have been applied. */
   private RetryWindow window;
 
-  RequestCall(Wires wires, UnknownRequests unknown, ExecuteRequest request) {
+  RequestCall(Wires wires, UnknownRequests unknown, RequestId id, Command command) {
     this.wires = wires;
     this.unknown = unknown;
-    this.request = request;
+    this.id = id;
+    this.request =
+        ExecuteRequest.newBuilder()
+            .setRequestId(id.forFirstUse(wires.clusterClock()))
+            .setCommand(command)
+            .build();
     this.window = unknown.windowOf(request);
   }
 
@@ -54,7 +62,12 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
 
   private ExecuteRequest attempt() {
     latest = RetryWindow.fromNow(wires);
-    return request.toBuilder().setSentMillis(latest.sentMillis()).build();
+    ExecuteRequest.Builder attempt = request.toBuilder().setSentMillis(latest.sentMillis());
+    if (window == null) {
+      attempt.setRequestId(id.forFirstUse(wires.clusterClock()));
+    }
+    request = attempt.build();
+    return request;
   }
 
   @Override
@@ -91,8 +104,9 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
       unknown.forget(request);
       return result;
     }
-    unknown.remember(request, window);
-    if (millisLeft() > 0) {
+    boolean isTooOld = result.reply().getReason().equals(RequestIds.TOO_OLD);
+    unknown.remember(request, isTooOld ? RetryWindow.over(wires) : window);
+    if (isTooOld || millisLeft() > 0) {
       return result;
     }
     Reply expired =

@@ -14,13 +14,29 @@ record RetryWindow(Wires wires, long openedNanos, long openedWallMillis, long se
         wires, wires.now(), wires.scheduler().wallMillis(), wires.clusterClock().millis());
   }
 
+  /** That of an id which the cluster no longer takes. */
+  static RetryWindow over(Wires wires) {
+    return new RetryWindow(wires, wires.now(), Long.MIN_VALUE / 2, 0);
+  }
+
   /** 0 once it is over. */
   long millisLeft() {
-    long ageMillis =
-        Math.max(
-            (wires.now() - openedNanos) / Wires.NANOS_PER_MILLI,
-            wires.scheduler().wallMillis() - openedWallMillis);
+    long ageMillis = ageMillisAt(wires.now(), wires.scheduler().wallMillis());
     long aheadMillis = sentMillis - wires.clusterClock().millis();
-    return Math.max(0, ClientLimits.REQUEST_RETRY_MILLIS_MAX - Math.max(ageMillis, aheadMillis));
+    return Math.max(0, lengthMillis() - Math.max(ageMillis, aheadMillis));
+  }
+
+  /** An upgrade that is reported too late may have come after the id was forgotten. */
+  private long lengthMillis() {
+    RequestRetention.Report report = wires.requestRetention().report();
+    boolean lasts =
+        report != null
+            && ageMillisAt(report.sinceNanos(), report.sinceWallMillis())
+                < ClientLimits.REQUEST_RETRY_MILLIS_MAX;
+    return lasts ? report.retryMillisMax() : ClientLimits.REQUEST_RETRY_MILLIS_MAX;
+  }
+
+  private long ageMillisAt(long nanos, long wallMillis) {
+    return Math.max((nanos - openedNanos) / Wires.NANOS_PER_MILLI, wallMillis - openedWallMillis);
   }
 }

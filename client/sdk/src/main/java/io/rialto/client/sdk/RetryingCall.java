@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.shape.FormatRefusal;
+import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryRequest;
@@ -340,7 +341,11 @@ final class RetryingCall<Q, R> {
       case RETRY -> refused(endpoint, answer.reply(), note);
       case UNKNOWN -> {
         doubt(true);
-        refused(endpoint, answer.reply(), note);
+        if (note.reason().equals(RequestIds.TOO_OLD)) {
+          settled(answer.reply(), note);
+        } else {
+          refused(endpoint, answer.reply(), note);
+        }
       }
     }
   }

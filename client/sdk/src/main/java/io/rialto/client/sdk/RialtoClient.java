@@ -126,14 +126,14 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   /**
    * One command without a session, protected against being applied twice by a request id of the
-   * caller's choice, for as long as the service keeps it (10 minutes of log time). The future never
-   * fails; an unknown outcome is settled by asking again with the same id. Nine minutes after an
-   * attempt that may have been applied, this client sends it no more and answers unknown, whatever
-   * the deadline is: see {@link #safeToRepeatFor}. Blocks as the commands of {@link TradingClient}
-   * do.
+   * caller's choice, for as long as the cluster keeps it: 30 days by default, and 10 minutes before
+   * storage format 11. The future never fails; an unknown outcome is settled by asking again with
+   * the same id. Nine tenths of that time after an attempt that may have been applied, this client
+   * sends it no more and answers unknown, whatever the deadline is: see {@link #safeToRepeatFor}.
+   * Blocks as the commands of {@link TradingClient} do.
    *
    * @param requestId 1 to 64 printable ASCII characters, for example a UUID; if it is empty one is
-   *     made up, which protects the retries of this call alone
+   *     made up, which protects the retries of this call alone, and is not stored for long
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
     return sessionless.request(requestId, command);

@@ -8,7 +8,6 @@ import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Commands and reads that need no session. Each is retried until its deadline. Thread-safe. */
@@ -35,21 +34,22 @@ final class SessionlessCalls {
   }
 
   CompletableFuture<CommandResult> request(String requestId, Command command) {
-    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
+    RequestId id = requestId.isEmpty() ? new RequestId.Dated() : new RequestId.Given(requestId);
     return send(id, command, options.deadlineNanos());
   }
 
   CompletableFuture<CommandResult> requestIdempotent(Command command) {
     long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
-    return send("", command, Math.min(options.deadlineNanos(), nanosMax));
+    return send(new RequestId.Given(""), command, Math.min(options.deadlineNanos(), nanosMax));
   }
 
-  private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
+  private CompletableFuture<CommandResult> send(RequestId id, Command command, long deadlineNanos) {
     return commands.send(wires, unknownRequests, id, command, deadlineNanos);
   }
 
   Duration safeToRepeatFor(String requestId) {
-    return Duration.ofMillis(unknownRequests.millisLeft(requestId));
+    return Duration.ofMillis(
+        unknownRequests.millisLeft(requestId).orElseGet(wires.requestRetention()::retryMillisMax));
   }
 
   CompletableFuture<SummaryReply> summary(String user, Consistency consistency) {

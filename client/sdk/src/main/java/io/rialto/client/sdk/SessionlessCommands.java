@@ -2,7 +2,6 @@ package io.rialto.client.sdk;
 
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
-import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
 import java.util.Properties;
@@ -44,7 +43,7 @@ final class SessionlessCommands {
 
   /** Beyond the bound a caller waits, a continuation passes, and a gateway's call is refused. */
   CompletableFuture<CommandResult> send(
-      Wires wires, UnknownRequests unknown, String id, Command command, long deadlineNanos) {
+      Wires wires, UnknownRequests unknown, RequestId id, Command command, long deadlineNanos) {
     Optional<String> fault = Readings.whyNotSent(command);
     if (fault.isPresent()) {
       return CompletableFuture.completedFuture(
@@ -56,11 +55,7 @@ final class SessionlessCommands {
     boolean hasPermits =
         free.tryAcquire(wanted)
             || (!wires.isGateway() && !isContinuation && await(wanted, deadlineNanos));
-    RequestCall call =
-        new RequestCall(
-            wires,
-            unknown,
-            ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build());
+    RequestCall call = new RequestCall(wires, unknown, id, command);
     if (!hasPermits && !isContinuation) {
       return CompletableFuture.completedFuture(
           call.refuse(

@@ -4,6 +4,7 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The latest requests that ended as unknown. A caller settles one by sending it again, and that
@@ -21,10 +22,9 @@ final class UnknownRequests {
     return known != null && known.command().equals(request.getCommand()) ? known.window() : null;
   }
 
-  /** The whole window for an id that did not end as unknown. */
-  synchronized long millisLeft(String requestId) {
-    Unknown known = byId.get(requestId);
-    return known == null ? ClientLimits.REQUEST_RETRY_MILLIS_MAX : known.window().millisLeft();
+  /** Empty for an id that did not end as unknown. */
+  synchronized Optional<Long> millisLeft(String requestId) {
+    return Optional.ofNullable(byId.get(requestId)).map(known -> known.window().millisLeft());
   }
 
   /** A call without a request id is idempotent by itself, and may be sent again at any time. */

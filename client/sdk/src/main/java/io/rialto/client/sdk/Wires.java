@@ -33,6 +33,7 @@ final class Wires {
   private final Scheduler scheduler;
   private final Deadline.Ticker clock;
   private final ClusterClock clusterClock;
+  private final RequestRetention requestRetention;
   private final Loop loop;
   private final Pace pace;
   private final Identity identity;
@@ -79,6 +80,7 @@ final class Wires {
     this.scheduler = scheduler;
     this.clock = scheduler.clock();
     this.clusterClock = new ClusterClock(scheduler);
+    this.requestRetention = new RequestRetention(scheduler);
     this.loop = new Loop(scheduler);
     this.pace = Pace.standard(random);
     this.identity = new Identity(options, this);
@@ -107,6 +109,7 @@ final class Wires {
     this.scheduler = shared.scheduler;
     this.clock = shared.clock;
     this.clusterClock = shared.clusterClock;
+    this.requestRetention = shared.requestRetention;
     this.loop = shared.loop;
     this.pace = shared.pace;
     this.identity = shared.identity;
@@ -201,6 +204,10 @@ final class Wires {
 
   ClusterClock clusterClock() {
     return clusterClock;
+  }
+
+  RequestRetention requestRetention() {
+    return requestRetention;
   }
 
   Loop loop() {

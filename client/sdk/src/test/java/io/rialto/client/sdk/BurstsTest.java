@@ -218,12 +218,16 @@ class BurstsTest {
     UnknownRequests unknown = new UnknownRequests();
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId("id").setCommand(DEPOSIT).build();
-    RequestCall duplicate = new RequestCall(wires, unknown, request);
-    new RequestCall(wires, unknown, request).start(options.deadlineNanos(), result -> {});
+    RequestCall duplicate =
+        new RequestCall(
+            wires, unknown, new RequestId.Given(request.getRequestId()), request.getCommand());
+    new RequestCall(
+            wires, unknown, new RequestId.Given(request.getRequestId()), request.getCommand())
+        .start(options.deadlineNanos(), result -> {});
     clock.advance(options.deadline());
 
     assertThat(duplicate.refuse("full").kind()).isEqualTo(UNKNOWN);
-    assertThat(unknown.millisLeft("id")).isEqualTo(Duration.ofMinutes(8).toMillis());
+    assertThat(unknown.millisLeft("id")).contains(Duration.ofMinutes(8).toMillis());
   }
 
   @Test

@@ -177,7 +177,11 @@ class CallBatcherTest implements InMemoryServer {
             .setCommand(
                 Command.newBuilder().setKind(CommandKind.ADD).setUser("alice").setAmountCents(1))
             .build();
-    new RequestCall(new Wires(wires, "token-" + id, () -> false), new UnknownRequests(), request)
+    new RequestCall(
+            new Wires(wires, "token-" + id, () -> false),
+            new UnknownRequests(),
+            new RequestId.Given(request.getRequestId()),
+            request.getCommand())
         .start(deadline.toNanos(), result -> results.put(id, result));
   }
 }

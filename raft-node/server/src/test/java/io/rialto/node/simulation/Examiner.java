@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
@@ -42,6 +43,7 @@ final class Examiner {
   private final Set<Long> sessions = new HashSet<>();
   private final Map<Long, Integer> attempts = new HashMap<>();
   private long logTimeMillis;
+  private boolean hasLastingIds;
   private long acknowledgedIndex;
 
   private record Applied(Logged logged, byte[] hash, List<Reply> replies) {}
@@ -89,6 +91,7 @@ final class Examiner {
         logTimeMillis,
         result.logTimeMillis());
     logTimeMillis = result.logTimeMillis();
+    hasLastingIds = Feature.LASTING_REQUEST_IDS.isIn(result.rowForm());
     access.timePassed(logged.index(), logTimeMillis);
     for (int i = 0; i < entry.operations().size(); i++) {
       see(logged.entry().getOperations(i), entry.operations().get(i), result.results().get(i));
@@ -210,13 +213,14 @@ final class Examiner {
       checkFirst(operation, earlier == null ? null : earlier.reply(), reply);
       return;
     }
-    if (reply.outcome() == Outcome.OVERLOADED) {
+    if (reply.outcome() == Outcome.OVERLOADED || reply.outcome() == Outcome.UNKNOWN_OUTCOME) {
       return;
     }
     check(reply.outcome() != Outcome.SEQUENCE_REUSED, "no id is reused: %s", operation);
     check(
         earlier == null
-            || logTimeMillis - earlier.logTimeMillis() > ChassisLimits.REQUEST_LIFE_MILLIS,
+            || (!hasLastingIds
+                && logTimeMillis - earlier.logTimeMillis() > ChassisLimits.REQUEST_LIFE_MILLIS),
         "%s is executed twice, first: %s",
         operation,
         earlier);

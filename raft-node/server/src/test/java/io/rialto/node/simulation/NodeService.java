@@ -91,7 +91,10 @@ final class NodeService {
       node.ingress().logIn(logIn.getUser(), answer::accept);
     } else if (request instanceof StatusRequest) {
       answer.accept(
-          NodeStatus.newBuilder().setLeaderStableMillis(node.leaderStableMillis()).build());
+          NodeStatus.newBuilder()
+              .setLeaderStableMillis(node.leaderStableMillis())
+              .setRequestIdRetentionMillis(node.standing().requestRetentionMillis())
+              .build());
     } else {
       close.accept(Status.UNIMPLEMENTED);
     }

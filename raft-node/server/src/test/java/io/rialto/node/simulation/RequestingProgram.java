@@ -24,7 +24,7 @@ final class RequestingProgram {
   /**
    * @param leapMillis how far the clocks had leapt when it was first sent
    */
-  private record Request(ClientProcess process, Command command, long leapMillis) {}
+  private record Request(ClientProcess process, String id, Command command, long leapMillis) {}
 
   private final World world;
   private final ClientNetwork network;
@@ -85,18 +85,21 @@ final class RequestingProgram {
                 .setNumber(number)
                 .build();
     placed = null;
-    send(new Request(process, command, world.weather().leapMillis()), true);
+    send(new Request(process, idOf(number), command, world.weather().leapMillis()), true);
   }
 
   private void send(Request request, boolean first) {
     ClientProcess process = request.process();
     process.when(
-        process.sdk().request(idOf(request), request.command()),
+        process.sdk().request(request.id(), request.command()),
         result -> ended(request, first, result));
   }
 
-  private static String idOf(Request request) {
-    return "request" + request.command().getNumber();
+  /** Every other one is dated. */
+  private String idOf(long number) {
+    return calls % 2 == 0
+        ? "rialto-t%013d-%032x".formatted(world.trueMillis(), number)
+        : "request" + number;
   }
 
   private static boolean isUnknownForLackOfALogin(CommandResult result) {
@@ -121,7 +124,7 @@ final class RequestingProgram {
           && request.command().getCall().getType().endsWith(".PlaceOrderRequest")) {
         placed = Messages.parse(OrderReply.parser(), result.reply().getBody()).getOrder();
       }
-    } else if (remembered && !request.process().sdk().safeToRepeatFor(idOf(request)).isZero()) {
+    } else if (remembered && !request.process().sdk().safeToRepeatFor(request.id()).isZero()) {
       send(request, false);
       return;
     }

@@ -3,6 +3,7 @@ package io.rialto.node.machine.trading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
@@ -175,9 +176,19 @@ class LivesTest {
   void aFormatThatThisVersionLacksIsNeverGuessedAt() {
     begin(new ClusterLife(77, FIRST, false));
     Entry raising =
-        new Entry(floor.index() + 1, 1, null, 11, null, "n1", floor.now(), List.of(), List.of());
+        new Entry(
+            floor.index() + 1,
+            1,
+            null,
+            Chassis.DEVELOPMENT_FORM + 1,
+            null,
+            "n1",
+            floor.now(),
+            List.of(),
+            List.of());
 
-    assertThatThrownBy(() -> floor.apply(raising)).hasMessageContaining("storage format 5 to 11");
+    assertThatThrownBy(() -> floor.apply(raising))
+        .hasMessageContaining("storage format 5 to " + (Chassis.DEVELOPMENT_FORM + 1));
   }
 
   private void begin(ClusterLife life) {

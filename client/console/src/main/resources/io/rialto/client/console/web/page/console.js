@@ -32,6 +32,7 @@ function heard(news, isFirst) {
     events,
     playground,
     about,
+    requestIdRetentionMillis: about.requestIdRetentionMillis ?? state.requestIdRetentionMillis,
     isLive: true,
   });
 }

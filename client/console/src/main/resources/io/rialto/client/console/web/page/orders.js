@@ -13,7 +13,7 @@ const AGAIN_MILLIS = 500;
 /** For how long something that surely has not happened is tried again: later nobody would expect it any more. */
 const PATIENCE_MILLIS = 20_000;
 
-/** Nodes know a request id for ten minutes of their time: asked for later, the command would be a new one. */
+/** Before storage format 11, nodes know a request id for ten minutes of their time: asked for later, the command would be a new one. */
 const KNOWN_MILLIS = 9 * 60_000;
 
 /** @param {number} millis */
@@ -82,7 +82,8 @@ export async function deliver(order, origin, id, attempt) {
   const own = state.sent.filter((each) => each.origin === origin && each.id !== id).slice(0, SHOWN - 1);
   const others = state.sent.filter((each) => each.origin !== origin);
   change({ sent: [{ id, order, origin, begun, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
-  while (Date.now() - begun < KNOWN_MILLIS) {
+  let knownMillis = KNOWN_MILLIS;
+  while (Date.now() - begun < knownMillis) {
     let trouble = "The cluster cannot do this now. Trying again.";
     try {
       const answer = await attempt();
@@ -103,6 +104,8 @@ export async function deliver(order, origin, id, attempt) {
     }
     note(id, { trouble: wasLost ? "No reply yet. Asking what became of it." : trouble });
     await pause(AGAIN_MILLIS);
+    // An upgrade that is reported too late may have come after the id was forgotten.
+    if (Date.now() - begun < knownMillis) knownMillis = Math.max(KNOWN_MILLIS, 0.9 * state.requestIdRetentionMillis);
   }
   note(id, { trouble: "It is not known what became of it: the account shows it once the nodes answer.", isOver: true });
   return null;

@@ -18,7 +18,7 @@
  *   verdict: { level: string, text: string, help: string },
  *   service: { commandsPerSecond: number, halfMillis: number | null, mostMillis: number | null,
  *     successionMillis: number | null, pricesFetched: number } }} Frame
- * @typedef {{ clusterId: string, environment: string, isOpenToAll: boolean, others: string[] }} About
+ * @typedef {{ clusterId: string, environment: string, isOpenToAll: boolean, others: string[], requestIdRetentionMillis?: number }} About
  * @typedef {{ holds: boolean, claim: string, detail: string }} Claim
  * @typedef {{ sent: number, answered: number, underWay: number, silenceMillis: number, underWayThen: number,
  *   isOver: boolean, isStopped?: boolean, killed: string, fault?: string, claims: Claim[] }} Proof
@@ -62,6 +62,8 @@ export const state = {
   events: [],
   /** @type {About} */
   about: { clusterId: "", environment: "", isOpenToAll: false, others: [] },
+  /** As a leader has last reported it; 0 before storage format 11. */
+  requestIdRetentionMillis: 0,
   /** @type {Playground | null} */
   playground: null,
   isLive: false,
