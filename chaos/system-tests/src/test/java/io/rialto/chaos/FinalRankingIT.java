@@ -351,7 +351,9 @@ class FinalRankingIT {
                     + " "
                     + row.getPortfolio().getUser()
                     + " "
-                    + row.getPortfolio().getValueCents())
+                    + (row.getPortfolio().hasValueCents()
+                        ? row.getPortfolio().getValueCents()
+                        : "unknown"))
         .toList();
   }
 

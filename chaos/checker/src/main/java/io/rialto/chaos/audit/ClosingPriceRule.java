@@ -139,8 +139,8 @@ final class ClosingPriceRule {
     StockQuotes stock = stock(price.getSymbol());
     List<Fetch> candidates = candidates(closing, stock, previous.valuedMillis());
     return switch (price.getStatus()) {
-      case "fetched" -> isFetched(closing, price, candidates);
-      case "decided" -> isAccepted(closing, price, candidates, previous);
+      case "fetched" -> price.hasPriceCents() && isFetched(closing, price, candidates);
+      case "decided" -> price.hasPriceCents() && isAccepted(closing, price, candidates, previous);
       case "latest" ->
           !closing.getFinal()
               && (!price.hasPriceCents() || stock.quotedCents.contains(price.getPriceCents()));

@@ -69,7 +69,7 @@ final class CorrectionCheck {
           cents == null
               || !price.getStatus().equals("decided")
               || price.getPriceTimeMillis() != header.getTimeMillis();
-      if (cents != null && cents != price.getPriceCents()) {
+      if (cents != null && (!price.hasPriceCents() || cents != price.getPriceCents())) {
         faults.accept(
             seen.read, "lacks the decided price " + cents + " in " + TypedCalls.shown(price));
       } else if (isOwn
@@ -141,7 +141,8 @@ final class CorrectionCheck {
 
   private Map<String, Long> ownCents() {
     Map<String, Long> cents = new HashMap<>();
-    ownPrices.forEach((stock, price) -> cents.put(stock, price.getPriceCents()));
+    ownPrices.forEach(
+        (stock, price) -> cents.put(stock, price.hasPriceCents() ? price.getPriceCents() : 0));
     return cents;
   }
 

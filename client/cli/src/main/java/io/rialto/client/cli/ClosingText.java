@@ -88,7 +88,9 @@ record ClosingText(Rules rules, Map<String, Halt> halts, long nowMillis) {
             ? dated(price.getPreviousPriceCents(), price.getPreviousPriceTimeMillis())
             : "none")
         + ", later "
-        + dated(price.getPriceCents(), price.getPriceTimeMillis());
+        + (price.hasPriceCents()
+            ? dated(price.getPriceCents(), price.getPriceTimeMillis())
+            : "none");
   }
 
   private static String dated(long cents, long millis) {

@@ -25,6 +25,7 @@ import io.rialto.proto.calls.UnhaltedMove;
 import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.shape.Money;
 import java.math.BigDecimal;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -36,7 +37,7 @@ public final class GroupJson {
 
   public static ObjectNode of(Portfolio portfolio) {
     return figures(portfolio)
-        .put("available", money(portfolio.hasAvailableCents(), portfolio.getAvailableCents()))
+        .put("available", money(portfolio.hasAvailableCents(), portfolio::getAvailableCents))
         .put("priceSource", text(portfolio.getPriceSource()))
         .setAll(list("positions", portfolio.getPositionsList(), GroupJson::of));
   }
@@ -69,11 +70,11 @@ public final class GroupJson {
     return object()
         .put("symbol", price.getSymbol())
         .put("status", price.getStatus())
-        .put("price", money(price.hasPriceCents(), price.getPriceCents()))
+        .put("price", money(price.hasPriceCents(), price::getPriceCents))
         .put("priceTime", time(price.getPriceTimeMillis()))
         .put("problem", text(price.getProblem()))
         .put("doubt", text(price.getDoubt()))
-        .put("previousPrice", money(price.hasPreviousPriceCents(), price.getPreviousPriceCents()))
+        .put("previousPrice", money(price.hasPreviousPriceCents(), price::getPreviousPriceCents))
         .put("previousPriceTime", time(price.getPreviousPriceTimeMillis()));
   }
 
@@ -137,22 +138,22 @@ public final class GroupJson {
   private static ObjectNode of(UnhaltedMove move) {
     return object()
         .put("time", move.getTimeMillis())
-        .put("fromPrice", money(true, move.getFromPriceCents()))
-        .put("toPrice", money(true, move.getToPriceCents()));
+        .put("fromPrice", Money.format(move.getFromPriceCents()))
+        .put("toPrice", Money.format(move.getToPriceCents()));
   }
 
   static ObjectNode of(RankedAccount account) {
     ObjectNode json = object().put("rank", unlessZero(account.getRank()));
     json.setAll(figures(account.getPortfolio()));
     return json.put("previousRank", unlessZero(account.getPreviousRank()))
-        .put("profitChange", money(account.hasProfitChangeCents(), account.getProfitChangeCents()))
+        .put("profitChange", money(account.hasProfitChangeCents(), account::getProfitChangeCents))
         .put(
             "returnChangePercent",
             account.hasReturnChangePpm() ? percent(account.getReturnChangePpm()) : null)
         .put("baselineRank", unlessZero(account.getBaselineRank()))
         .put(
             "baselineProfitChange",
-            money(account.hasBaselineProfitChangeCents(), account.getBaselineProfitChangeCents()))
+            money(account.hasBaselineProfitChangeCents(), account::getBaselineProfitChangeCents))
         .put(
             "baselineReturnChangePercent",
             account.hasBaselineReturnChangePpm()
@@ -164,7 +165,7 @@ public final class GroupJson {
     return object()
         .put("symbol", warning.getSymbol())
         .put("reason", warning.getReason())
-        .put("price", money(warning.hasPriceCents(), warning.getPriceCents()))
+        .put("price", money(warning.hasPriceCents(), warning::getPriceCents))
         .put("priceTime", time(warning.getPriceTimeMillis()))
         .put("marketClosed", warning.getMarketClosed());
   }
@@ -201,11 +202,11 @@ public final class GroupJson {
     return object()
         .put("symbol", position.getSymbol())
         .put("shares", position.getShares())
-        .put("cost", money(position.hasCostCents(), position.getCostCents()))
-        .put("price", money(position.hasPriceCents(), position.getPriceCents()))
+        .put("cost", money(position.hasCostCents(), position::getCostCents))
+        .put("price", money(position.hasPriceCents(), position::getPriceCents))
         .put("priceTime", time(position.getPriceTimeMillis()))
-        .put("value", money(position.hasValueCents(), position.getValueCents()))
-        .put("unrealized", money(position.hasUnrealizedCents(), position.getUnrealizedCents()))
+        .put("value", money(position.hasValueCents(), position::getValueCents))
+        .put("unrealized", money(position.hasUnrealizedCents(), position::getUnrealizedCents))
         .put("halted", position.getHalted());
   }
 
@@ -213,15 +214,14 @@ public final class GroupJson {
     return object()
         .put("user", account.getUser())
         .put("cash", Money.format(account.getCashCents()))
-        .put("value", money(account.hasValueCents(), account.getValueCents()))
+        .put("value", money(account.hasValueCents(), account::getValueCents))
         .put("priceTime", time(account.getPriceTimeMillis()))
         .put(
-            "grossDeposits",
-            money(account.hasGrossDepositsCents(), account.getGrossDepositsCents()))
-        .put("netDeposits", money(account.hasNetDepositsCents(), account.getNetDepositsCents()))
-        .put("realized", money(account.hasRealizedCents(), account.getRealizedCents()))
-        .put("unrealized", money(account.hasUnrealizedCents(), account.getUnrealizedCents()))
-        .put("profit", money(account.hasProfitCents(), account.getProfitCents()))
+            "grossDeposits", money(account.hasGrossDepositsCents(), account::getGrossDepositsCents))
+        .put("netDeposits", money(account.hasNetDepositsCents(), account::getNetDepositsCents))
+        .put("realized", money(account.hasRealizedCents(), account::getRealizedCents))
+        .put("unrealized", money(account.hasUnrealizedCents(), account::getUnrealizedCents))
+        .put("profit", money(account.hasProfitCents(), account::getProfitCents))
         .put("returnPercent", account.hasReturnPpm() ? percent(account.getReturnPpm()) : null);
   }
 
@@ -235,10 +235,10 @@ public final class GroupJson {
 
   /** Only a settlement can have a price of 0. */
   private static String priceIn(Action action, long cents) {
-    return money(cents != 0 || action.getType().equals("settlement"), cents);
+    return money(cents != 0 || action.getType().equals("settlement"), () -> cents);
   }
 
-  private static String money(boolean isKnown, long cents) {
-    return isKnown ? Money.format(cents) : null;
+  private static String money(boolean isKnown, LongSupplier cents) {
+    return isKnown ? Money.format(cents.getAsLong()) : null;
   }
 }

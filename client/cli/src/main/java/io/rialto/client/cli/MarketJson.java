@@ -36,7 +36,9 @@ public final class MarketJson {
             .put("range", series.getRange())
             .put("from", series.getFromMillis())
             .put("until", series.getUntilMillis())
-            .put("previousClose", price(series.getPreviousCloseCents()))
+            .put(
+                "previousClose",
+                series.hasPreviousCloseCents() ? price(series.getPreviousCloseCents()) : null)
             .put("priceSource", text(series.getSource()))
             .put("priceModel", text(series.getPriceModel()))
             .put("pricesSimulated", Prices.areSimulated(series).orElse(null))
@@ -52,10 +54,12 @@ public final class MarketJson {
         .put("symbol", company.getSymbol())
         .put("name", text(company.getName()))
         .put("sector", text(company.getSector()))
-        .put("price", price(company.getPriceCents()))
-        .put("priceTime", time(company.getPriceTimeMillis()))
+        .put("price", company.hasPriceCents() ? price(company.getPriceCents()) : null)
+        .put("priceTime", company.hasPriceTimeMillis() ? time(company.getPriceTimeMillis()) : null)
         .put("fromPath", company.getFromPath())
-        .put("previousClose", price(company.getPreviousCloseCents()));
+        .put(
+            "previousClose",
+            company.hasPreviousCloseCents() ? price(company.getPreviousCloseCents()) : null);
   }
 
   private static ObjectNode of(PricePoint point) {

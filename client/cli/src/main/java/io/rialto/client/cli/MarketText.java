@@ -48,8 +48,10 @@ final class MarketText {
         printable(company.getName()),
         company.getSector(),
         hasPrice ? Money.format(company.getPriceCents()) : "",
-        hasPrice ? change(company.getPreviousCloseCents(), company.getPriceCents()) : "",
-        hasPrice ? Moments.dateTime(company.getPriceTimeMillis()) : "");
+        hasPrice && company.hasPreviousCloseCents()
+            ? change(company.getPreviousCloseCents(), company.getPriceCents())
+            : "",
+        company.hasPriceTimeMillis() ? Moments.dateTime(company.getPriceTimeMillis()) : "");
   }
 
   private static String change(long fromCents, long toCents) {
@@ -69,13 +71,13 @@ final class MarketText {
     if (shown.size() < points.size()) {
       lines.add(shown.size() + " of " + points.size() + " points; --json has all");
     }
-    if (series.getPreviousCloseCents() != 0) {
+    if (series.hasPreviousCloseCents()) {
       lines.add("previous close: " + Money.format(series.getPreviousCloseCents()));
     }
     if (series.getBeforeStartCount() > 0) {
       lines.add("invented: before the simulator's start, so nobody could trade at that price");
     }
-    if (!points.isEmpty() || series.getPreviousCloseCents() != 0) {
+    if (!points.isEmpty() || series.hasPreviousCloseCents()) {
       lines.add(source(Prices.areSimulated(series), series.getSource()));
     }
     if (series.getIncomplete()) {

@@ -135,6 +135,7 @@ record RankingCorrection(
   private static Optional<Long> settledCents(ClosingPage page, String symbol) {
     return find(page, symbol)
         .filter(price -> !price.getStatus().equals("waiting"))
+        .filter(ClosingPrice::hasPriceCents)
         .map(ClosingPrice::getPriceCents);
   }
 

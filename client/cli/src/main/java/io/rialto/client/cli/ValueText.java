@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Portfolios and rankings for people, with the age of their prices at {@code nowMillis}. */
 record ValueText(long nowMillis) {
@@ -34,25 +35,24 @@ record ValueText(long nowMillis) {
     String age = age(account.getPriceTimeMillis());
     lines.add(account.getUser() + source(account.getPriceSource()));
     lines.add(
-        figure("value", money(account.hasValueCents(), account.getValueCents()))
+        figure("value", money(account.hasValueCents(), account::getValueCents))
             + (age.isEmpty() ? "" : "   prices up to " + age + " old"));
     lines.add(figure("cash", Money.format(account.getCashCents())));
     lines.add(
-        figure("available cash", money(account.hasAvailableCents(), account.getAvailableCents())));
+        figure("available cash", money(account.hasAvailableCents(), account::getAvailableCents)));
     lines.add(
         figure(
             "gross deposits",
-            money(account.hasGrossDepositsCents(), account.getGrossDepositsCents())));
+            money(account.hasGrossDepositsCents(), account::getGrossDepositsCents)));
     lines.add(
-        figure(
-            "net deposits", money(account.hasNetDepositsCents(), account.getNetDepositsCents())));
+        figure("net deposits", money(account.hasNetDepositsCents(), account::getNetDepositsCents)));
     lines.add(
-        figure("realized profit", signed(account.hasRealizedCents(), account.getRealizedCents())));
+        figure("realized profit", signed(account.hasRealizedCents(), account::getRealizedCents)));
     lines.add(
         figure(
             "unrealized profit",
-            signed(account.hasUnrealizedCents(), account.getUnrealizedCents())));
-    lines.add(figure("profit", signed(account.hasProfitCents(), account.getProfitCents())));
+            signed(account.hasUnrealizedCents(), account::getUnrealizedCents)));
+    lines.add(figure("profit", signed(account.hasProfitCents(), account::getProfitCents)));
     lines.add(figure("return", percent(account)));
     if (account.getPositionsCount() > 0) {
       lines.add("");
@@ -191,18 +191,17 @@ record ValueText(long nowMillis) {
 
   private List<String> cells(RankedAccount ranked) {
     boolean hasChange = ranked.hasBaselineReturnChangePpm();
-    long changePpm = ranked.getBaselineReturnChangePpm();
     long earlierRank = ranked.getBaselineRank();
     Portfolio account = ranked.getPortfolio();
     return List.of(
         ranked.getRank() == 0 ? "-" : Long.toString(ranked.getRank()),
         account.getUser(),
         percent(account),
-        money(account.hasValueCents(), account.getValueCents()),
-        signed(account.hasProfitCents(), account.getProfitCents()),
-        money(account.hasNetDepositsCents(), account.getNetDepositsCents()),
+        money(account.hasValueCents(), account::getValueCents),
+        signed(account.hasProfitCents(), account::getProfitCents),
+        money(account.hasNetDepositsCents(), account::getNetDepositsCents),
         age(account.getPriceTimeMillis()),
-        hasChange ? percent(changePpm) : "",
+        hasChange ? percent(ranked.getBaselineReturnChangePpm()) : "",
         earlierRank == 0 ? "" : Long.toString(earlierRank));
   }
 
@@ -210,11 +209,11 @@ record ValueText(long nowMillis) {
     return List.of(
         position.getSymbol(),
         Long.toString(position.getShares()),
-        money(position.hasCostCents(), position.getCostCents()),
-        money(position.hasPriceCents(), position.getPriceCents()),
+        money(position.hasCostCents(), position::getCostCents),
+        money(position.hasPriceCents(), position::getPriceCents),
         age(position.getPriceTimeMillis()),
-        money(position.hasValueCents(), position.getValueCents()),
-        signed(position.hasUnrealizedCents(), position.getUnrealizedCents()),
+        money(position.hasValueCents(), position::getValueCents),
+        signed(position.hasUnrealizedCents(), position::getUnrealizedCents),
         position.getHalted() ? "halted" : "");
   }
 
@@ -250,11 +249,11 @@ record ValueText(long nowMillis) {
     return (ppm > 0 ? "+" : "") + GroupJson.percent(ppm) + "%";
   }
 
-  private static String signed(boolean isKnown, long cents) {
-    return (cents > 0 ? "+" : "") + money(isKnown, cents);
+  private static String signed(boolean isKnown, LongSupplier cents) {
+    return (isKnown && cents.getAsLong() > 0 ? "+" : "") + money(isKnown, cents);
   }
 
-  private static String money(boolean isKnown, long cents) {
-    return isKnown ? Money.format(cents) : UNKNOWN;
+  private static String money(boolean isKnown, LongSupplier cents) {
+    return isKnown ? Money.format(cents.getAsLong()) : UNKNOWN;
   }
 }

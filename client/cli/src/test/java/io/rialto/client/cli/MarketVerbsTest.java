@@ -60,7 +60,7 @@ class MarketVerbsTest {
     node.answer(market);
 
     assertThat(run("companies").out())
-        .containsPattern("DIS +99.00 +-1.00% ")
+        .containsPattern("DIS +99.00 +-1.00%")
         .contains("\nF\n", label);
   }
 

@@ -237,8 +237,9 @@ public final class TradingClient {
   }
 
   /**
-   * An account's value and profit. A figure can be unknown, and its getter then returns 0. Check
-   * {@code hasValueCents()} and the other {@code has} methods first.
+   * An account's value and profit. A figure can be unknown, as {@code hasValueCents()} and the
+   * other {@code has} methods tell. Its getter then throws {@link
+   * java.util.NoSuchElementException}.
    */
   public CompletableFuture<CallResult<Portfolio>> portfolio(String user) {
     return query(

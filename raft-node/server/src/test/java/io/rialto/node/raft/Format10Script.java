@@ -211,13 +211,9 @@ final class Format10Script {
                 .getAccountsList())
         .extracting(
             AccountActivity::getUser,
-            AccountActivity::hasTrades,
-            AccountActivity::getTrades,
+            each -> each.hasTrades() ? each.getTrades() : null,
             each -> each.getResetMillis() > 0)
-        .contains(
-            tuple(OLD, false, 0L, false),
-            tuple(NEW, true, 2L, false),
-            tuple(RESET, true, 1L, true));
+        .contains(tuple(OLD, null, false), tuple(NEW, 2L, false), tuple(RESET, 1L, true));
     assertThat(queries.ask(ListHaltsRequest.getDefaultInstance(), HaltPage.parser()).getHaltsList())
         .extracting(Halt::getSymbol)
         .containsExactly("BRK.B", "WISH");

@@ -50,8 +50,11 @@ record Format8Script(FeatureScript.Log log, long nowMillis) {
     assertThat(page.getClosing().getFinal()).isTrue();
     assertThat(page.getClosing().getStatus()).isEqualTo("pricing");
     assertThat(page.getPricesList())
-        .extracting(ClosingPrice::getSymbol, ClosingPrice::getPriceCents, ClosingPrice::getProblem)
-        .contains(tuple("NVDA", 5_100L, ""), tuple("GOOGL", 0L, "UNKNOWN_SYMBOL"));
+        .extracting(
+            ClosingPrice::getSymbol,
+            price -> price.hasPriceCents() ? price.getPriceCents() : null,
+            ClosingPrice::getProblem)
+        .contains(tuple("NVDA", 5_100L, ""), tuple("GOOGL", null, "UNKNOWN_SYMBOL"));
   }
 
   /** The closing goes on, and values an account at the price that it had stored. */

@@ -70,7 +70,9 @@ class ClassesAgreeWithTheNaiveModelTest {
     note("split with a warning", both.actions().stream().anyMatch(a -> a.hasBoughtAfterMove()));
     for (AccountActivity account : both.activity()) {
       note("unknown count", !account.hasTrades() && account.getLastTradeMillis() > 0);
-      note("trades after a reset", account.getResetMillis() > 0 && account.getTrades() > 0);
+      note(
+          "trades after a reset",
+          account.getResetMillis() > 0 && account.hasTrades() && account.getTrades() > 0);
       if (account.getResetMillis() > 0) {
         note("reset between closings", both.closings().checkValues(account.getUser()));
       }

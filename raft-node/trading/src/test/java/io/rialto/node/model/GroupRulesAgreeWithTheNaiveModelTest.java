@@ -171,6 +171,7 @@ class GroupRulesAgreeWithTheNaiveModelTest {
   private void notePortfolio(Portfolio portfolio) {
     met.add(portfolio.hasValueCents() ? "" : "unknown value");
     met.add(portfolio.hasNetDepositsCents() ? "" : "unknown deposits");
-    met.add(portfolio.getRealizedCents() > 0 ? "realized profit" : "");
+    met.add(
+        portfolio.hasRealizedCents() && portfolio.getRealizedCents() > 0 ? "realized profit" : "");
   }
 }

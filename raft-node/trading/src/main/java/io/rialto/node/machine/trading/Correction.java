@@ -117,7 +117,8 @@ final class Correction {
                     + SymbolSpelling.canonical(price.getSymbol())
                     + " in the final closing"));
       }
-      if (stock.isWaiting() || stock.price().getPriceCents() != price.getPriceCents()) {
+      long heldCents = stock.best().map(Listing.Price::cents).orElse(0L);
+      if (stock.isWaiting() || heldCents != price.getPriceCents()) {
         decided.put(
             stock.symbol(),
             stock.decidedAt(new Listing.Price(price.getPriceCents(), closing.getTimeMillis())));

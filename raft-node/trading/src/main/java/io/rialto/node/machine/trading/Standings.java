@@ -18,7 +18,7 @@ final class Standings {
     static Line of(RankedAccount account) {
       Portfolio portfolio = account.getPortfolio();
       return new Line(
-          portfolio.getProfitCents(),
+          portfolio.hasProfitCents() ? portfolio.getProfitCents() : 0,
           portfolio.hasReturnPpm() ? portfolio.getGrossDepositsCents() : 0,
           account.toByteString());
     }

@@ -115,10 +115,12 @@ final class Valuation {
 
   /** Values what {@link #inputsOf} has left. It reads no account. */
   Portfolio again(Portfolio inputs, int positionsMax) {
-    long grossCents = inputs.getGrossDepositsCents();
     Optional<Funding> funding =
         inputs.hasGrossDepositsCents()
-            ? Optional.of(new Funding(grossCents, grossCents - inputs.getNetDepositsCents()))
+            ? Optional.of(
+                new Funding(
+                    inputs.getGrossDepositsCents(),
+                    inputs.getGrossDepositsCents() - inputs.getNetDepositsCents()))
             : Optional.empty();
     List<Position> positions = new ArrayList<>();
     for (Position held : inputs.getPositionsList()) {
