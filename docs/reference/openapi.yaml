@@ -54,8 +54,11 @@ paths:
       operationId: createKey
       summary: Creates an API key of the logged-in user. Its secret is a bearer token, and is shown once.
       description: |
-        409 has the `detail` `KEY_EXISTS` or `KEY_LIMIT`. If the reply is lost, revoke the name and create it again.
+        409 has the `detail` `KEY_EXISTS` or `KEY_LIMIT`. A repeat gets 409 with the `name` `SECRET_LOST`: revoke the key and create it again.
         The routes under `/keys` need a login's token: an API key gets 403.
+      parameters:
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
         content:
@@ -90,10 +93,12 @@ paths:
     delete:
       operationId: revokeKey
       summary: Ends an API key and its open streams.
-      description: 404 with the `detail` `UNKNOWN_KEY` means that no valid key has that name, also after a lost reply.
+      description: 404 with the `detail` `UNKNOWN_KEY` means that no valid key has that name.
       parameters:
         - {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/ApiKeyName"}}
         - {name: user, in: query, description: "The owner, for administrators. The default is the caller.", schema: {type: string}}
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       responses:
         "200":
           description: Done.
@@ -286,6 +291,9 @@ paths:
     patch:
       operationId: changeRules
       summary: Changes the given settings. For administrators.
+      parameters:
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/RulesChange"}}}
@@ -365,6 +373,9 @@ paths:
     post:
       operationId: decideClosingPrice
       summary: Decides a price that the final closing cannot get. For administrators.
+      parameters:
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/NewClosingPrice"}}}
@@ -379,6 +390,9 @@ paths:
     post:
       operationId: correctRanking
       summary: Sets final prices and changes who is ranked, all or nothing. For administrators.
+      parameters:
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/RankingCorrection"}}}
@@ -439,6 +453,9 @@ paths:
     post:
       operationId: haltSymbol
       summary: Stops trading in a symbol. An existing halt stays as it is. For administrators.
+      parameters:
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/NewHalt"}}}
@@ -453,9 +470,10 @@ paths:
     delete:
       operationId: resumeSymbol
       summary: Ends a halt and returns it, or gives 404 with the `detail` NOT_HALTED. For administrators.
-      description: After an unknown outcome, read `/halts` first, because a repeat would also end a newer halt.
       parameters:
         - {name: symbol, in: path, required: true, schema: {type: string}}
+        - $ref: "#/components/parameters/OptionalIdempotencyKey"
+        - $ref: "#/components/parameters/SentMillis"
       responses:
         "200":
           description: Done.
@@ -602,6 +620,11 @@ components:
       description: For a custom state machine's query. How many milliseconds it may wait for the change that it awaits.
       schema: {type: integer, format: int32, minimum: 0, maximum: 60000}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: true, schema: {$ref: "#/components/schemas/Key"}}
+    OptionalIdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: A repeat with the same key gets the first reply, and undoes no later change. Without a key, a repeat is another change.
+      schema: {$ref: "#/components/schemas/Key"}
     SentMillis:
       name: Rialto-Sent-Millis
       in: header

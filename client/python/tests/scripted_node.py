@@ -33,13 +33,20 @@ class LoggedOut:
 Step = trading.Reply | Lost | Gone | LoggedOut
 
 
-class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServicer, cluster_pb2_grpc.ClusterServicer):
+class ScriptedNode(
+    trading_pb2_grpc.TradingServicer,
+    access_pb2_grpc.AccessServicer,
+    access_pb2_grpc.ApiKeysServicer,
+    cluster_pb2_grpc.ClusterServicer,
+):
     """Each step tells the answer to one command, the first to the first; so do `reads` for summaries."""
 
     def __init__(self, *steps: Step) -> None:
         self.steps = deque(steps)
         self.reads: deque[trading.SummaryReply] = deque()
         self.log_ins: deque[access_pb2.LogInReply] = deque()
+        self.log_in_headers: list[dict[str, str]] = []
+        self.revocation_ids: list[str] = []
         self.resolves: deque[trading.Reply] = deque()
         self.commands: list[trading.SessionCommand] = []
         self.summaries: list[trading.SummaryRequest] = []
@@ -63,6 +70,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         services: list[Callable[[Any, Any], None]] = [
             trading_pb2_grpc.add_TradingServicer_to_server,
             access_pb2_grpc.add_AccessServicer_to_server,
+            access_pb2_grpc.add_ApiKeysServicer_to_server,
             cluster_pb2_grpc.add_ClusterServicer_to_server,
         ]
         for add in services:
@@ -156,7 +164,12 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         return self.reads.popleft() if self.reads else trading.SummaryReply(log_index=50, cluster_life=self.life)
 
     def LogIn(self, request: access_pb2.LogInRequest, context: Any) -> access_pb2.LogInReply:
+        self.log_in_headers.append(dict(context.invocation_metadata()))
         return self.log_ins.popleft()
+
+    def RevokeKey(self, request: access_pb2.RevokeKeyRequest, context: Any) -> access_pb2.KeyReply:
+        self.revocation_ids.append(dict(context.invocation_metadata())["rialto-request-id"])
+        return access_pb2.KeyReply(code="UNKNOWN_OUTCOME" if len(self.revocation_ids) == 1 else "OK")
 
     def SetPassword(self, request: access_pb2.SetPasswordRequest, context: Any) -> access_pb2.AccessReply:
         self.new_passwords.append(request)

@@ -66,7 +66,8 @@ class Method(Generic[Q, R]):
 
     `invoke` makes it, within so many seconds, and raises NoReplyError; `coded` finds in the reply what the retries
     have to know. One that may not be repeated is not made again once it may have taken effect. A command
-    counts against the rate limits of its login. A read, or a resolve, loses nothing by a late attempt.
+    counts against the rate limits of its login. A read, or a resolve, loses nothing by a late attempt. With
+    `replaces_secret`, the same call under a new request id takes the place of one whose secret was lost.
     """
 
     invoke: Invoke[Q, R]
@@ -75,6 +76,7 @@ class Method(Generic[Q, R]):
     is_poll: bool = False
     is_command: bool = False
     is_read: bool = False
+    replaces_secret: bool = False
 
     def reading(self, coded: Callable[[R], Coded]) -> Method[Q, R]:
         """The same call, whose replies somebody else looks at, too."""
@@ -179,14 +181,16 @@ SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading(
 EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself, is_command=True)
 QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself, is_read=True)
 POLL = replace(QUERY, is_poll=True)
-LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself)
+LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself, replaces_secret=True)
 LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = Method(
-    _access("LogInWithCertificate"), _itself
+    _access("LogInWithCertificate"), _itself, replaces_secret=True
 )
 LOG_OUT: Method[access.LogOutRequest, access.AccessReply] = Method(_access("LogOut"), _itself)
 CREATE_KEY: Method[access.CreateKeyRequest, access.KeyReply] = _once(access_pb2_grpc.ApiKeysStub, "CreateKey")
 LIST_KEYS: Method[access.ListKeysRequest, access.ListKeysReply] = Method(_keys("ListKeys"), _itself)
 REVOKE_KEY: Method[access.RevokeKeyRequest, access.KeyReply] = _once(access_pb2_grpc.ApiKeysStub, "RevokeKey")
-MAKE_CODE: Method[access.MakeCodeRequest, access.MakeCodeReply] = Method(_access("MakeCode"), _itself)
+MAKE_CODE: Method[access.MakeCodeRequest, access.MakeCodeReply] = Method(
+    _access("MakeCode"), _itself, replaces_secret=True
+)
 PUT_USER: Method[access.PutUserRequest, access.AccessReply] = _once(access_pb2_grpc.AccessStub, "PutUser")
 SET_PASSWORD: Method[access.SetPasswordRequest, access.AccessReply] = _once(access_pb2_grpc.AccessStub, "SetPassword")

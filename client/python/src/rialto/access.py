@@ -6,6 +6,7 @@ import time
 from dataclasses import dataclass, field
 from typing import Literal
 
+from ._changes import Changes
 from ._contract import access_pb2 as access
 from ._gate import Gate
 from ._methods import (
@@ -21,10 +22,10 @@ from ._methods import (
     Q,
     R,
 )
-from ._retries import Calls
+from ._retries import Calls, Ending
 from ._secrets import stripped
 from .codes import ResultCode, Role
-from .errors import RejectedError, RialtoError
+from .errors import RejectedError, UnknownCallOutcomeError
 
 
 @dataclass(frozen=True)
@@ -54,11 +55,16 @@ class Access:
     needs none of this.
 
     Every method blocks, and raises RejectedError if the cluster says no, RetryError if nothing happened by the client's
-    deadline, and RialtoError with the code UNKNOWN_OUTCOME if it may have. Thread-safe.
+    deadline, and UnknownCallOutcomeError if it may have. Thread-safe.
+
+    In storage format 11 a change is applied once per `request_id`, which is a new one by default. To settle an unknown
+    outcome, make the same call with the error's `request_id`. If the first reply had a secret, that repeat is rejected
+    with SECRET_LOST.
     """
 
     def __init__(self, anybody: Calls, calls: Calls, deadline_seconds: float, gate: Gate) -> None:
         self._gate = gate
+        self._changes = Changes()
         self._anybody = anybody
         self._calls = calls
         self._deadline_seconds = deadline_seconds
@@ -66,7 +72,7 @@ class Access:
     def log_in(self, user: str, password: str, *, remember: bool = False) -> LogIn:
         """For 12 hours, or for 30 days if it is to remember."""
         request = access.LogInRequest(user=user, password=password, remember=remember)
-        reply = self._call(self._anybody, LOG_IN, request)
+        reply = self._change(self._anybody, LOG_IN, request)
         return LogIn(reply.token, reply.end_millis, reply.user or user)
 
     def log_out(self) -> None:
@@ -78,7 +84,7 @@ class Access:
         request = access.SetPasswordRequest(
             user=user, old_password=old_password, code=stripped(code or ""), new_password=new_password
         )
-        self._call(self._anybody, SET_PASSWORD, request)
+        self._change(self._anybody, SET_PASSWORD, request)
 
     def put_user(
         self,
@@ -88,6 +94,7 @@ class Access:
         role: Role | None = None,
         is_premium: bool | None = None,
         is_disabled: bool | None = None,
+        request_id: str | None = None,
     ) -> None:
         """Makes a user, who needs a code to set a password, or changes one; for administrators.
 
@@ -101,34 +108,41 @@ class Access:
             request.is_premium = is_premium
         if is_disabled is not None:
             request.is_disabled = is_disabled
-        self._call(self._calls, PUT_USER, request)
+        self._change(self._calls, PUT_USER, request, request_id)
 
-    def make_code(self, user: str) -> str:
+    def make_code(self, user: str, *, request_id: str | None = None) -> str:
         """A code for `set_password`, good for an hour; for administrators."""
-        return self._call(self._calls, MAKE_CODE, access.MakeCodeRequest(user=user)).password_code
+        return self._change(self._calls, MAKE_CODE, access.MakeCodeRequest(user=user), request_id).password_code
 
-    def create_key(self, name: str, scope: Literal["read", "trade"]) -> str:
+    def create_key(self, name: str, scope: Literal["read", "trade"], *, request_id: str | None = None) -> str:
         """Creates an API key of the logged-in user. Returns its secret for `Client(token=...)`, which is shown once.
 
-        After UNKNOWN_OUTCOME, revoke the name and create it again.
+        If it is lost, revoke the name and create it again.
         """
-        return self._call(self._calls, CREATE_KEY, access.CreateKeyRequest(name=name, scope=scope)).secret
+        return self._change(self._calls, CREATE_KEY, access.CreateKeyRequest(name=name, scope=scope), request_id).secret
 
     def list_keys(self, *, user: str = "") -> list[ApiKey]:
         """The valid API keys of the logged-in user, by name. Administrators may name another user."""
         reply = self._call(self._calls, LIST_KEYS, access.ListKeysRequest(user=user))
         return [ApiKey(key.name, key.scope, key.created_millis, key.last_used_millis) for key in reply.keys]
 
-    def revoke_key(self, name: str, *, user: str = "") -> None:
-        """Ends an API key and its open streams. Administrators may name another user.
-
-        After UNKNOWN_OUTCOME, call it again: a rejection with the detail UNKNOWN_KEY then means that the key is gone.
-        """
-        self._call(self._calls, REVOKE_KEY, access.RevokeKeyRequest(name=name, user=user))
+    def revoke_key(self, name: str, *, user: str = "", request_id: str | None = None) -> None:
+        """Ends an API key and its open streams. Administrators may name another user."""
+        self._change(self._calls, REVOKE_KEY, access.RevokeKeyRequest(name=name, user=user), request_id)
 
     def _call(self, calls: Calls, method: Method[Q, R], request: Q) -> R:
         with self._gate.command():
             ending = calls.call(method, lambda: request, time.monotonic() + self._deadline_seconds)
+        return self._reply(method, ending, "")
+
+    def _change(self, calls: Calls, method: Method[Q, R], request: Q, request_id: str | None = None) -> R:
+        deadline = time.monotonic() + self._deadline_seconds
+        with self._gate.command():
+            ending, sent_id = self._changes.call(calls, method, request, deadline, request_id)
+        return self._reply(method, ending, sent_id)
+
+    @staticmethod
+    def _reply(method: Method[Q, R], ending: Ending[R], request_id: str) -> R:
         if ending.reply is not None and ending.is_settled:
             coded = method.coded(ending.reply)
             if coded.code != ResultCode.OK:
@@ -137,5 +151,8 @@ class Access:
                 raise rejection
             return ending.reply
         if ending.is_uncertain:
-            raise RialtoError(ResultCode.UNKNOWN_OUTCOME, f"it may or may not have happened ({ending.trouble})")
+            message = f"it may or may not have happened ({ending.trouble})"
+            unknown = UnknownCallOutcomeError(ResultCode.UNKNOWN_OUTCOME, message)
+            unknown.request_id = request_id
+            raise unknown
         raise ending.retry_error("no node did it")

@@ -13,6 +13,7 @@ from typing import TypeVar
 from google.protobuf.message import Message
 
 from . import _limits, _machine_calls, _reading, replies
+from ._changes import Changes
 from ._connections import Connections
 from ._contract import access_pb2
 from ._contract import trading_pb2 as trading
@@ -358,9 +359,10 @@ class Client:
     def _log_in(self, who: Credentials, deadline: float) -> access_pb2.LogInReply:
         if who.password:
             request = access_pb2.LogInRequest(user=who.user, password=who.password)
-            ending = self._anybody.call(LOG_IN, lambda: request, deadline)
+            ending, _ = Changes().call(self._anybody, LOG_IN, request, deadline)
         else:
-            ending = self._anybody.call(LOG_IN_WITH_CERTIFICATE, access_pb2.CertificateRequest, deadline)
+            shown = access_pb2.CertificateRequest()
+            ending, _ = Changes().call(self._anybody, LOG_IN_WITH_CERTIFICATE, shown, deadline)
         if ending.reply is None or not ending.is_settled:
             raise ending.retry_error("could not log in")
         return ending.reply

@@ -64,11 +64,11 @@ class EventGapError(RejectedError):
 
 
 class UnknownCallOutcomeError(RialtoError):
-    """A command of `Client.trading` or `Client.call` may have been applied. It has no handle: the same call again
-    settles it."""
+    """A command of `Client.trading` or `Client.call`, or a change of `Client.access`, may have been applied. It has no
+    handle: the same call again settles it."""
 
     request_id: str = ""
-    """Of `Client.call`, which must be given it to repeat the command. Else empty."""
+    """A call that takes a `request_id` must be given this one to repeat the command. Else it can be empty."""
 
 
 class RetryError(RialtoError):

@@ -181,10 +181,12 @@ class Trading:
         daily_closing: str | None = None,
         position_limit_percent: int | None = None,
         contest_name: str | None = None,
+        request_id: str | None = None,
     ) -> Rules:
         """Changes the given settings; for administrators. The audit log records it under the name `user`.
 
-        An open or a close of 0 is none, and a close of -1 is now.
+        An open or a close of 0 is none, and a close of -1 is now. It is applied once per `request_id`, as `Client.call`
+        is: after an unknown outcome, pass the error's, so that the repeat undoes no later change.
         """
         request = calls.SetRulesRequest(
             client_id_retention_millis=whole_or_none(client_id_retention_millis),
@@ -203,7 +205,7 @@ class Trading:
             position_limit_percent=whole_or_none(position_limit_percent),
             contest_name=contest_name,
         )
-        return _read(Rules, self._command_once(user, request, calls.Rules))
+        return _read(Rules, self._command_once(user, request, calls.Rules, request_id))
 
     def portfolio(self, user: str) -> Portfolio:
         """An account's value and profit at the latest replicated prices."""
@@ -233,10 +235,12 @@ class Trading:
         accept: Literal["previous", "later"] | None = None,
         leave_out: Iterable[str] = (),
         put_back: Iterable[str] = (),
+        request_id: str | None = None,
     ) -> None:
         """Sets final prices and changes who is ranked, all or nothing; for administrators.
 
-        `user` is as for `set_rules`. Users need a stored ranking, or the call is rejected with NOT_FINAL_YET.
+        `user` and `request_id` are as for `set_rules`. Users need a stored ranking, or the call is rejected with
+        NOT_FINAL_YET.
         For example: `correct_ranking(user, prices_cents={"FB": 190_00}, leave_out=["bob2"])`.
         """
         if isinstance(leave_out, str) or isinstance(put_back, str):
@@ -244,20 +248,22 @@ class Trading:
         request = calls.CorrectRankingRequest(accept=accept, leave_out=leave_out, put_back=put_back)
         for symbol, cents in (prices_cents or {}).items():
             request.prices.add(symbol=symbol, price_cents=whole(cents))
-        self._command_once(user, request, calls.Closing)
+        self._command_once(user, request, calls.Closing, request_id)
 
     def halts(self) -> Iterator[Halt]:
         """The halted symbols, in alphabetical order."""
         pages = self._pages(calls.ListHaltsRequest(), calls.HaltPage)
         return (_read(Halt, each) for page in pages for each in page.halts)
 
-    def halt(self, user: str, symbol: str) -> Halt:
-        """Stops trading in a symbol; for administrators. `user` is as for `set_rules`."""
-        return _read(Halt, self._command_once(user, calls.HaltSymbolRequest(symbol=symbol), calls.HaltReply).halt)
+    def halt(self, user: str, symbol: str, *, request_id: str | None = None) -> Halt:
+        """Stops trading in a symbol; for administrators. `user` and `request_id` are as for `set_rules`."""
+        request = calls.HaltSymbolRequest(symbol=symbol)
+        return _read(Halt, self._command_once(user, request, calls.HaltReply, request_id).halt)
 
-    def resume(self, user: str, symbol: str) -> Halt:
-        """Ends a halt and returns it. After an unknown outcome, read `halts`: a repeat would also end a newer halt."""
-        return _read(Halt, self._command_once(user, calls.ResumeSymbolRequest(symbol=symbol), calls.HaltReply).halt)
+    def resume(self, user: str, symbol: str, *, request_id: str | None = None) -> Halt:
+        """Ends a halt and returns it; otherwise as `halt`."""
+        request = calls.ResumeSymbolRequest(symbol=symbol)
+        return _read(Halt, self._command_once(user, request, calls.HaltReply, request_id).halt)
 
     def reset_account(self, user: str, *, client_id: str) -> Action:
         """Begins a reset, once per client id; for administrators. Repeat the call until it is no longer running."""
@@ -295,9 +301,11 @@ class Trading:
         rejected.action = action if reply.body else None
         raise rejected
 
-    def _command_once(self, user: str, request: Any, body_type: Any) -> Any:
-        """For a command without a client id: a request id keeps retries from applying it twice."""
-        reply = self._calls.command(user, request, str(uuid.uuid4()))
+    def _command_once(self, user: str, request: Any, body_type: Any, request_id: str | None) -> Any:
+        """For a command without a client id: a request id keeps retries and repeats from applying it twice."""
+        if request_id == "":
+            raise ValueError("a request id must not be empty")
+        reply = self._calls.command(user, request, request_id or str(uuid.uuid4()), shows_id=True)
         if reply.code != OK:
             raise rejection(reply)
         return body_type.FromString(reply.body)

@@ -60,6 +60,12 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
     run(0, "halt grp");
     assertThat(run(0, "halts")).contains("GRP");
     expect(200, root.delete("/halts/GRP"));
+    String[] key = {"Idempotency-Key", "halt once"};
+    expect(200, root.post("/halts", "{'symbol':'GRP'}", key));
+    run(0, "resume GRP --request-id resume-once");
+    expect(200, root.post("/halts", "{'symbol':'GRP'}", key));
+    assertThat(run(0, "halts")).as("after a repeated halt").doesNotContain("GRP");
+    assertThat(run(0, "resume GRP --request-id resume-once")).contains("duplicate");
   }
 
   void badActionsChangeNothing() throws Exception {

@@ -109,6 +109,12 @@ class MemberMovesTest {
     Files.move(own, work.resolve("old"));
     Files.move(work.resolve("stale"), own);
 
+    var former =
+        cluster.members().stream()
+            .filter(member -> member.id().equals(id))
+            .findAny()
+            .orElseThrow()
+            .toProto();
     Member target = startElsewhere(id);
     assertThat(cluster.status(id).getMoving()).isTrue();
     assertThat(FloorMark.read(own).floor()).isEmpty();
@@ -116,6 +122,13 @@ class MemberMovesTest {
     cluster.awaitReady();
 
     assertThat(move(target)).as("asked again").isZero();
+    var leader =
+        ClusterGrpc.newBlockingStub(cluster.channel(cluster.leader())).withDeadlineAfter(PATIENCE);
+    MoveMemberRequest back =
+        MoveMemberRequest.newBuilder().setMember(former).setSeenLogIndex(index - 1).build();
+    assertThatThrownBy(() -> leader.moveMember(back))
+        .as("a request from before the move")
+        .hasMessageContainingAll("UNAVAILABLE", "since this request");
     assertThat(cluster.status(id).getAppliedLogIndex()).isGreaterThan(index);
     for (Member member : cluster.members()) {
       awaitStatus(member.id(), status -> status.getMembersList().contains(target.toProto()));

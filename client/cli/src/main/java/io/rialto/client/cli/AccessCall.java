@@ -53,8 +53,16 @@ abstract class AccessCall {
       console.complain(verb() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
     }
+    int exitCode = run(work, whenItFails, options, console);
+    if (exitCode == ExitCodes.UNKNOWN) {
+      ChangeOptions.of(spec).map(ChangeOptions::adviceIfUnknown).ifPresent(console::complain);
+    }
+    return exitCode;
+  }
+
+  private int run(Work work, int whenItFails, ClientOptions options, Console console) {
     try (AccessClient client = AccessClient.connectFailFast(options)) {
-      return work.on(client, console);
+      return work.on(ChangeOptions.of(spec).map(id -> id.applyTo(client)).orElse(client), console);
     } catch (CallFailedException failure) {
       return tell(console, failure.code(), failure.getMessage(), "");
     } catch (RejectedException refused) {

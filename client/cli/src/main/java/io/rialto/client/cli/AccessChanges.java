@@ -12,11 +12,13 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * Changes of access that survive a leader change. They have no request id, but a second attempt is
- * refused if the first took effect, and the cluster's state then shows that it did.
+ * Changes of access that survive a leader change. Both attempts have one request id. The second is
+ * refused if the first has enabled authentication, or has added the user before storage format 11;
+ * the cluster's state then shows that it did.
  */
 public final class AccessChanges {
 
@@ -54,11 +56,15 @@ public final class AccessChanges {
       Q request,
       ResultCode whenRepeated,
       BooleanSupplier tookEffect) {
-    AccessReply first = client.call(method, request);
+    AccessClient once =
+        client.requestId().isPresent()
+            ? client
+            : client.withRequestId(UUID.randomUUID().toString());
+    AccessReply first = once.call(method, request);
     if (first.getCode() != ResultCode.UNKNOWN_OUTCOME || Thread.currentThread().isInterrupted()) {
       return first;
     }
-    AccessReply second = client.call(method, request);
+    AccessReply second = once.call(method, request);
     if (second.getCode() == ResultCode.OK) {
       return second;
     }

@@ -80,6 +80,7 @@ final class AccessVerb implements Runnable {
             + " the administrator if necessary, and sets that user's password."
       })
   static final class Close extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
 
     @Parameters(
         paramLabel = "USER",
@@ -119,6 +120,8 @@ final class AccessVerb implements Runnable {
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
+    @Mixin ChangeOptions change;
+
     /** A script, which cannot be asked, goes on. */
     boolean isConfirmed(boolean isTerminal, PrintWriter screen, InputStream answers) {
       if (yes || !isTerminal) {
@@ -150,6 +153,7 @@ final class AccessVerb implements Runnable {
           "Allows or forbids self-registration of traders. Also enables authentication if"
               + " it is disabled.")
   static final class SignUp extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
 
     @Parameters(paramLabel = "on|off", description = "Whether anyone may register as a trader.")
     private String allowed;

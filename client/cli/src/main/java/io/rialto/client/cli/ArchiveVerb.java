@@ -53,6 +53,8 @@ final class ArchiveVerb implements Runnable {
               + " voter has read them back from the store. S3 credentials come from each node's"
               + " environment. After a change of store, the leader copies the archive there.")
   static final class SetPolicy extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
+
     @Option(
         names = "--to",
         required = true,
@@ -103,6 +105,8 @@ final class ArchiveVerb implements Runnable {
       description =
           "Stops archiving. What is archived stays in the store, and is still read from it.")
   static final class Off extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
+
     @Override
     public Integer call() {
       return change(
@@ -168,6 +172,8 @@ final class ArchiveVerb implements Runnable {
           "Accepts that the missing segments in a range are lost or expired, which ends their alarm."
               + " It deletes nothing, and leaves intact segments alone.")
   static final class DeclareLost extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
+
     @Option(
         names = "--from",
         paramLabel = "INDEX",

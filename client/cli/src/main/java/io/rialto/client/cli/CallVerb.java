@@ -103,8 +103,11 @@ abstract class CallVerb implements Callable<Integer> {
   }
 
   String adviceIfUnknown() {
-    return "to settle it, run the same command again"
-        + clientId().map(id -> " with --client-id " + id).orElse("");
+    return ChangeOptions.of(spec)
+        .map(ChangeOptions::adviceIfUnknown)
+        .orElse(
+            "to settle it, run the same command again"
+                + clientId().map(id -> " with --client-id " + id).orElse(""));
   }
 
   /** Reports a call that is not done, and returns its exit code. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
@@ -32,6 +33,8 @@ import tools.jackson.databind.node.ArrayNode;
         "Makes and prints login cards, whose codes cannot be shown again. A new card replaces its"
             + " student's earlier one.")
 final class ClassCardsVerb extends ClassCall {
+  @Mixin ChangeOptions change;
+
   @Parameters(
       paramLabel = "USER",
       description =
@@ -79,10 +82,10 @@ final class ClassCardsVerb extends ClassCall {
     }
     if (revoke) {
       for (List<Student> batch : batches(students)) {
+        RevokeCardsRequest request =
+            RevokeCardsRequest.newBuilder().addAllUsers(logins(batch)).build();
         RosterReply reply =
-            access.call(
-                RosterGrpc.getRevokeCardsMethod(),
-                RevokeCardsRequest.newBuilder().addAllUsers(logins(batch)).build());
+            change.applyTo(access, request).call(RosterGrpc.getRevokeCardsMethod(), request);
         requireDone(reply.getCode(), reply.getReason(), reply.getMessage());
       }
       details.put("revoked", valid);
@@ -90,13 +93,13 @@ final class ClassCardsVerb extends ClassCall {
     }
     ArrayNode cards = details.put("url", address).putArray("cards");
     for (List<Student> batch : batches(students)) {
+      MakeCardsRequest request =
+          MakeCardsRequest.newBuilder()
+              .addAllUsers(logins(batch))
+              .setLifeMillis(life.toMillis())
+              .build();
       CardsReply reply =
-          access.call(
-              RosterGrpc.getMakeCardsMethod(),
-              MakeCardsRequest.newBuilder()
-                  .addAllUsers(logins(batch))
-                  .setLifeMillis(life.toMillis())
-                  .build());
+          change.applyTo(access, request).call(RosterGrpc.getMakeCardsMethod(), request);
       requireDone(reply.getCode(), reply.getReason(), reply.getMessage());
       for (int i = 0; i < batch.size(); i++) {
         show(console, cards, batch.get(i).getDetails(), reply.getCards(i), reply.getEndMillis());

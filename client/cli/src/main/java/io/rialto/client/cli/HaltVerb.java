@@ -6,10 +6,13 @@ import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.ListHaltsRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code halt}, {@code resume} and {@code halts}. */
 abstract class HaltVerb extends CallVerb {
+  @Mixin ChangeOptions change;
+
   @Parameters(paramLabel = "SYMBOL", description = "The stock symbol, in any spelling.")
   String symbol;
 
@@ -23,12 +26,6 @@ abstract class HaltVerb extends CallVerb {
                 : List.of());
   }
 
-  /** A second resume could end a newer halt. */
-  @Override
-  final String adviceIfUnknown() {
-    return "see ./rialto halts before you run it again";
-  }
-
   @Command(
       name = "halt",
       description =
@@ -40,7 +37,11 @@ abstract class HaltVerb extends CallVerb {
           client,
           caller ->
               showHalt(
-                  client.trading().halt(auditName(caller), HumanInput.symbol(symbol)).join(),
+                  client
+                      .trading()
+                      .withRequestId(change.id())
+                      .halt(auditName(caller), HumanInput.symbol(symbol))
+                      .join(),
                   " is halted: "));
     }
   }
@@ -57,7 +58,11 @@ abstract class HaltVerb extends CallVerb {
           client,
           caller ->
               showHalt(
-                  client.trading().resume(auditName(caller), HumanInput.symbol(symbol)).join(),
+                  client
+                      .trading()
+                      .withRequestId(change.id())
+                      .resume(auditName(caller), HumanInput.symbol(symbol))
+                      .join(),
                   " trades again; the halt's reason: "));
     }
   }

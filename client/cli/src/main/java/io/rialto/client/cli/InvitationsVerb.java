@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -42,6 +43,8 @@ final class InvitationsVerb implements Runnable {
       name = "create",
       description = "Creates an invitation and prints its link, which cannot be shown again.")
   static final class Create extends KeysVerb.KeyCall {
+    @Mixin ChangeOptions change;
+
     @Option(
         names = "--seats",
         paramLabel = "N",
@@ -127,6 +130,8 @@ final class InvitationsVerb implements Runnable {
 
   @Command(name = "revoke", description = "Ends an invitation. Those who have signed up stay.")
   static final class Revoke extends KeysVerb.KeyCall {
+    @Mixin ChangeOptions change;
+
     @Parameters(paramLabel = "ID", description = "As invitations list shows it.")
     private String id;
 

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -51,6 +52,8 @@ final class KeysVerb implements Runnable {
       name = "create",
       description = "Creates a key and prints its secret, which cannot be shown again.")
   static final class Create extends KeyCall {
+    @Mixin ChangeOptions change;
+
     @Parameters(paramLabel = "NAME", description = "Letters, digits, '.', '_' and '-'.")
     private String name;
 
@@ -108,6 +111,8 @@ final class KeysVerb implements Runnable {
 
   @Command(name = "revoke", description = "Ends a key and its open streams.")
   static final class Revoke extends KeyCall {
+    @Mixin ChangeOptions change;
+
     @Parameters(paramLabel = "NAME", description = "The key's name.")
     private String name;
 

@@ -8,6 +8,7 @@ import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code users link}. */
@@ -17,6 +18,7 @@ import picocli.CommandLine.Option;
         "Prints a link that logs a browser in to the console as you. It works once, within 15"
             + " minutes, and replaces your earlier link.")
 final class LoginLinkVerb extends AccessCall implements Callable<Integer> {
+  @Mixin ChangeOptions change;
 
   @Option(
       names = "--url",

@@ -17,7 +17,11 @@ import java.util.function.Consumer;
 
 /** Takes an administrator's decisions to the final closing, in whichever phase it is. */
 record RankingCorrection(
-    TradingClient trading, FinalRanking ranking, String user, Consumer<String> progress) {
+    TradingClient trading,
+    FinalRanking ranking,
+    String user,
+    ChangeOptions change,
+    Consumer<String> progress) {
   static final String PREVIOUS = "previous";
   static final String LATER = "later";
 
@@ -62,7 +66,8 @@ record RankingCorrection(
     if (request.getSerializedSize() == 0) {
       return DONE;
     }
-    Reply reply = trading.correctRanking(user, request).join().reply();
+    Reply reply =
+        trading.withRequestId(change.idOf(request)).correctRanking(user, request).join().reply();
     if (reply.getReason().equals("NOTHING_TO_ACCEPT")) {
       return isRepeat(request, page)
           ? send(request.toBuilder().clearAccept().build(), page)

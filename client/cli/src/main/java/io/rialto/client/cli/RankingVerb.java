@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,6 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
         "Ranks all accounts by return, at one log index. Old prices are fetched again in the"
             + " background, for the next call.")
 final class RankingVerb extends CallVerb {
+  @Mixin ChangeOptions change;
+
   @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
   private boolean csv;
 
@@ -82,7 +85,8 @@ final class RankingVerb extends CallVerb {
         client,
         caller ->
             print(
-                new RankingCorrection(client.trading(), ranking, auditName(caller), this::complain)
+                new RankingCorrection(
+                        client.trading(), ranking, auditName(caller), change, this::complain)
                     .apply(correction)));
   }
 

@@ -6,6 +6,7 @@ import io.rialto.proto.shape.DurationText;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Parameters;
         "Deletes audit events for good once they are older than TIME, instead of archiving them."
             + " It asks first. For administrators.")
 final class RetentionVerb extends AccessCall implements Callable<Integer> {
+  @Mixin ChangeOptions change;
+
   @Parameters(
       paramLabel = "TIME|off",
       description = "How long events are kept, such as 12h or 30d, and at least 1m.")

@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -40,6 +41,8 @@ final class RulesVerb {
       name = "set",
       description = "Changes the cluster's trading settings. Requires the administrator role.")
   static final class SetRules extends CallVerb {
+    @Mixin ChangeOptions change;
+
     @Option(
         names = "--deposits",
         paramLabel = "anyone|administrators",
@@ -191,7 +194,8 @@ final class RulesVerb {
       if (!before.isDone()) {
         return fail(before.reply());
       }
-      CallResult<Rules> after = client.trading().setRules(auditName(caller), request()).join();
+      CallResult<Rules> after =
+          client.trading().withRequestId(change.id()).setRules(auditName(caller), request()).join();
       int exitCode = showRules(this, after);
       if (after.isDone()) {
         explainChange(before.orElseThrow(), caller.getIsClosed());

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -38,6 +39,8 @@ final class TiersVerb implements Runnable {
           "Changes a tier's limits. Those that are not given stay unchanged. They apply once"
               + " authentication is enabled, and never to administrators.")
   static final class SetLimits extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
+
     @Parameters(paramLabel = "free|premium", description = "The tier.")
     private String tier;
 

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -46,6 +47,7 @@ final class UsersVerb implements Runnable {
 
   /** What {@code add} and {@code change} have in common. */
   abstract static class Put extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
 
     @Parameters(
         paramLabel = "USER",
@@ -153,6 +155,7 @@ final class UsersVerb implements Runnable {
       name = "password",
       description = "Prints a code, valid for one hour, for setting or resetting a password.")
   static final class Password extends AccessCall implements Callable<Integer> {
+    @Mixin ChangeOptions change;
 
     @Parameters(paramLabel = "USER", description = "The user who needs the code.")
     private String name;

@@ -12,8 +12,10 @@ import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first attempt ends as unknown, as when its leader is deposed. */
 class AccessChangesTest {
@@ -38,7 +40,43 @@ class AccessChangesTest {
 
       assertThat(run.exitCode()).as(run.error()).isEqualTo(exitCode);
       assertThat(node.guard.changes).hasValue(2);
+      assertThat(node.guard.requestIds).hasSize(2).containsOnly(node.guard.requestIds.peek());
     }
+  }
+
+  @Test
+  void anUnknownOutcomeNamesTheIdUnderWhichARepeatIsSent() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.guard.answers.addAll(List.of(ResultCode.UNKNOWN_OUTCOME, ResultCode.OK));
+
+      CommandLineRun first =
+          CommandLineRun.of("users", "change", "vera", "--disable", "--endpoints", node.endpoint());
+      String id = node.guard.requestIds.remove();
+      CommandLineRun second =
+          CommandLineRun.of(
+              "users",
+              "change",
+              "vera",
+              "--disable",
+              "--request-id",
+              id,
+              "--endpoints",
+              node.endpoint());
+
+      assertThat(first.exitCode()).isEqualTo(ExitCodes.UNKNOWN);
+      assertThat(first.error()).contains("--request-id " + id);
+      assertThat(second.exitCode()).as(second.error()).isZero();
+      assertThat(node.guard.requestIds).containsExactly(id);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " blank", "f\u00fcnf"})
+  void anIdThatNoHeaderKeepsIsAUsageError(String id) {
+    CommandLineRun run = CommandLineRun.of("archive", "off", "--request-id", id);
+
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(run.error()).contains("--request-id must be");
   }
 
   @ParameterizedTest

@@ -22,6 +22,7 @@ import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.AdministrativeChanges;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.List;
@@ -51,6 +52,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
 
   /** The authorization headers that calls of Trading have shown; "" for a call without one. */
   public final Set<String> tokens = ConcurrentHashMap.newKeySet();
+
+  /** The request id in the headers of each call that had one. */
+  public final Queue<String> requestIds = new ConcurrentLinkedQueue<>();
 
   /** What ListUsers answers. */
   public volatile List<UserEntry> users = List.of();
@@ -144,6 +148,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
     String shown = headers.containsKey(AUTHORIZATION) ? headers.get(AUTHORIZATION) : "";
     if (TradingGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
       tokens.add(shown);
+    }
+    if (headers.containsKey(AdministrativeChanges.REQUEST_ID)) {
+      requestIds.add(headers.get(AdministrativeChanges.REQUEST_ID));
     }
     return Contexts.interceptCall(Context.current().withValue(SHOWN, shown), call, headers, next);
   }

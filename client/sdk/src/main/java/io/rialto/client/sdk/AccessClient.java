@@ -26,12 +26,14 @@ import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.UseLoginLinkRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.roster.RosterGrpc;
+import io.rialto.proto.shape.AdministrativeChanges;
 import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +41,9 @@ import java.util.concurrent.Future;
 
 /**
  * Manages a cluster's users, logins, API keys and invitations. Its methods block. Thread-safe.
+ *
+ * <p>In storage format 11 a change is applied once per request id, so a delayed attempt never
+ * undoes a later change. Each call draws an id, unless it has one from {@link #withRequestId}.
  *
  * <p>To trade as a user, you need only {@link ClientOptions#withLogIn}, not this class.
  */
@@ -69,7 +74,16 @@ public final class AccessClient implements AutoCloseable {
   private final Wires wires;
   private final boolean ownsWires;
 
+  /** Empty if each change draws its own. */
+  private final Optional<ChangeCall.Id> id;
+
   private AccessClient(ClientOptions options, Wires wires, boolean ownsWires) {
+    this(options, wires, ownsWires, Optional.empty());
+  }
+
+  private AccessClient(
+      ClientOptions options, Wires wires, boolean ownsWires, Optional<ChangeCall.Id> id) {
+    this.id = id;
     this.options = options;
     this.wires = wires;
     this.ownsWires = ownsWires;
@@ -89,6 +103,35 @@ public final class AccessClient implements AutoCloseable {
     return new AccessClient(options, wires, false);
   }
 
+  /**
+   * A view for one change, which is applied once per id: to settle an unknown outcome, make the
+   * same call with the same id, from any client. If the first reply had a secret, a repeat gets
+   * {@link ResultCode#SECRET_LOST}. Logins draw their own ids. The view needs no closing.
+   *
+   * @throws IllegalArgumentException unless the id has 1 to 64 printable ASCII characters, and no
+   *     blank at either end
+   */
+  public AccessClient withRequestId(String requestId) {
+    return with(new ChangeCall.Id(ChangeCall.Id.checked(requestId), false));
+  }
+
+  /**
+   * Like {@link #withRequestId}, for an id that no earlier call can have used. If the reply with a
+   * code, cards or a login link is lost, the call then asks for others under another id.
+   */
+  public AccessClient withNewRequestId(String requestId) {
+    return with(new ChangeCall.Id(ChangeCall.Id.checked(requestId), true));
+  }
+
+  /** This view's request id; empty if each change draws its own. */
+  public Optional<String> requestId() {
+    return id.map(ChangeCall.Id::text);
+  }
+
+  private AccessClient with(ChangeCall.Id given) {
+    return new AccessClient(options, wires, false, Optional.of(given));
+  }
+
   /** Logs in for 12 hours. The reply has the token, or a code that says why the login failed. */
   public LogInReply logIn(String user, String password) {
     return call(
@@ -104,8 +147,7 @@ public final class AccessClient implements AutoCloseable {
 
   /**
    * Creates an API key of the logged-in user. The reply's secret is shown once, and goes into
-   * {@link ClientOptions#withToken}. After {@link ResultCode#UNKNOWN_OUTCOME}, revoke the name and
-   * create it again.
+   * {@link ClientOptions#withToken}. If it is lost, revoke the name and create it again.
    *
    * @param scope {@code "read"} or {@code "trade"}
    */
@@ -130,9 +172,8 @@ public final class AccessClient implements AutoCloseable {
   }
 
   /**
-   * Ends an API key of the logged-in user, and its open streams. After {@link
-   * ResultCode#UNKNOWN_OUTCOME}, call it again: the reason {@code UNKNOWN_KEY} then means that the
-   * key is gone.
+   * Ends an API key of the logged-in user, and its open streams. A repeat under another request id
+   * would also end a newer key of that name.
    */
   public KeyReply revokeKey(String name) {
     return revokeKey(name, "");
@@ -150,8 +191,7 @@ public final class AccessClient implements AutoCloseable {
 
   /**
    * Creates an invitation with which {@code seats} people can sign up as traders; for
-   * administrators. The reply's secret is shown once. After {@link ResultCode#UNKNOWN_OUTCOME},
-   * create another one: nobody knows the first secret.
+   * administrators. The reply's secret is shown once. If it is lost, create another one.
    */
   public InvitationReply createInvitation(int seats, Duration life) {
     return createInvitation(seats, life, "");
@@ -211,10 +251,11 @@ public final class AccessClient implements AutoCloseable {
   public <Q, R extends Message> R call(MethodDescriptor<Q, R> method, Q request) {
     CompletableFuture<RetryingCall.Ending<R>> ended = new CompletableFuture<>();
     Q sent = withStrippedCode(request);
+    ChangeCall.Id once = id.filter(given -> !isLogIn(method)).orElseGet(ChangeCall.Id::draw);
     wires.command(
         method,
         () -> sent,
-        new CodeReading<>(method, ended),
+        ChangeCall.of(wires, method, once, new CodeReading<>(method, ended)),
         options.deadlineNanos(),
         ended::complete);
     try {
@@ -227,6 +268,11 @@ public final class AccessClient implements AutoCloseable {
     } catch (ExecutionException failed) {
       throw new IllegalStateException("a call ends, whatever happens", failed);
     }
+  }
+
+  private static boolean isLogIn(MethodDescriptor<?, ?> method) {
+    return method.equals(AccessGrpc.getLogInMethod())
+        || method.equals(AccessGrpc.getLogInWithCertificateMethod());
   }
 
   @SuppressWarnings("unchecked") // The copy is of the request's own class.
@@ -260,14 +306,16 @@ public final class AccessClient implements AutoCloseable {
 
   /**
    * Whether a refusal leaves open what an earlier attempt did. That attempt may even have caused
-   * the refusal, by enabling authentication.
+   * the refusal, by enabling authentication. These refusals are not recorded under the request id,
+   * so they do not stop a delayed attempt either.
    */
   private static boolean hidesEarlierAttempts(MethodDescriptor<?, ?> method, Message reply) {
     int code = CodeReading.note(reply).code();
-    return (method.equals(AccessGrpc.getSetAccessMethod())
-            || method.equals(AccessGrpc.getMakeCodeMethod())
-            || method.equals(RosterGrpc.getMakeCardsMethod()))
-        && (code == ResultCode.NOT_LOGGED_IN_VALUE || code == ResultCode.PERMISSION_DENIED_VALUE);
+    return AdministrativeChanges.of(method).isPresent()
+        && !isLogIn(method)
+        && (code == ResultCode.NOT_LOGGED_IN_VALUE
+            || code == ResultCode.PERMISSION_DENIED_VALUE
+            || code == ResultCode.INVALID_ARGUMENT_VALUE);
   }
 
   private static <R> R own(MethodDescriptor<?, R> method, ResultCode code, String message) {

@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import io.grpc.CallCredentials;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CertificateRequest;
@@ -110,7 +111,7 @@ final class Identity extends CallCredentials {
       wires.call(
           AccessGrpc.getLogInWithCertificateMethod(),
           CertificateRequest::getDefaultInstance,
-          Identity::note,
+          once(AccessGrpc.getLogInWithCertificateMethod()),
           options.deadlineNanos(),
           this::ended);
     } else {
@@ -119,10 +120,14 @@ final class Identity extends CallCredentials {
       wires.call(
           AccessGrpc.getLogInMethod(),
           () -> request,
-          Identity::note,
+          once(AccessGrpc.getLogInMethod()),
           options.deadlineNanos(),
           this::ended);
     }
+  }
+
+  private RetryingCall.Reading<LogInReply> once(MethodDescriptor<?, LogInReply> method) {
+    return ChangeCall.of(wires, method, ChangeCall.Id.draw(), Identity::note);
   }
 
   private static RetryingCall.RefusalNote note(LogInReply reply) {

@@ -28,6 +28,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** Calls to one node that is named, and to no other: tried once, never forwarded. Thread-safe. */
 final class NodeCalls {
@@ -84,21 +86,51 @@ final class NodeCalls {
   }
 
   CompletableFuture<Void> removeMember(String leaderEndpoint, String nodeId, boolean isForced) {
-    return send(
+    RemoveMemberRequest.Builder request =
+        RemoveMemberRequest.newBuilder().setNodeId(nodeId).setForce(isForced);
+    return changeMembers(
             leaderEndpoint,
             ClusterGrpc.getRemoveMemberMethod(),
-            RemoveMemberRequest.newBuilder().setNodeId(nodeId).setForce(isForced).build(),
-            options.deadline().toMillis())
+            seen -> request.setSeenLogIndex(seen).build())
         .thenApply(done -> null);
   }
 
   CompletableFuture<Long> moveMember(String leaderEndpoint, Member member) {
-    return send(
+    return changeMembers(
             leaderEndpoint,
             ClusterGrpc.getMoveMemberMethod(),
-            MoveMemberRequest.newBuilder().setMember(member).build(),
-            options.deadline().toMillis())
+            seen -> MoveMemberRequest.newBuilder().setMember(member).setSeenLogIndex(seen).build())
         .thenApply(MoveMemberReply::getLogIndex);
+  }
+
+  /** The request names the leader's log index, so that it is refused after a later change. */
+  private <Q, R> CompletableFuture<R> changeMembers(
+      String leader, MethodDescriptor<Q, R> method, LongFunction<Q> request) {
+    Channels.address(leader);
+    ResultFuture<R> future = new ResultFuture<>(resultThread);
+    if (!wires.accepted().accept(options.deadlineMillis())) {
+      future.deliverFailure(new IOException(FailedAttempts.CLOSED));
+      return future;
+    }
+    Deadline deadline = wires.deadlineAfter(options.deadlineMillis());
+    Runnable ended = wires.accepted()::ended;
+    Consumer<NodeStatus> change =
+        seen ->
+            start(
+                leader, method, request.apply(seen.getAppliedLogIndex()), deadline, future, ended);
+    wires
+        .loop()
+        .execute(
+            () ->
+                start(
+                    leader,
+                    ClusterGrpc.getStatusMethod(),
+                    StatusRequest.getDefaultInstance(),
+                    deadline,
+                    future,
+                    ended,
+                    change));
+    return future;
   }
 
   CompletableFuture<CompareSchemasReply> compareSchemas(String endpoint) {
@@ -159,6 +191,28 @@ final class NodeCalls {
       Deadline deadline,
       ResultFuture<R> future,
       Runnable ended) {
+    start(
+        endpoint,
+        method,
+        request,
+        deadline,
+        future,
+        ended,
+        reply -> {
+          future.deliver(reply);
+          ended.run();
+        });
+  }
+
+  /** Fails the future and runs {@code ended}, unless there is a reply to go on with. */
+  private <Q, R> void start(
+      String endpoint,
+      MethodDescriptor<Q, R> method,
+      Q request,
+      Deadline deadline,
+      ResultFuture<?> future,
+      Runnable ended,
+      Consumer<R> goOn) {
     Runnable abandonment = () -> future.deliverFailure(new IOException("the client was closed"));
     if (wires.isClosed()) {
       abandonment.run();
@@ -174,11 +228,10 @@ final class NodeCalls {
         answer -> {
           wires.forget(abandonment);
           if (answer.reply() != null) {
-            future.deliver(answer.reply());
-            ended.run();
+            goOn.accept(answer.reply());
           } else if (answer.status().getCode() == Status.Code.UNAUTHENTICATED
               && wires.identity().renew(begunNanos)) {
-            start(endpoint, method, request, deadline, future, ended);
+            start(endpoint, method, request, deadline, future, ended, goOn);
           } else {
             String reason = endpoint + ": " + Wires.describe(answer.status());
             future.deliverFailure(new IOException(reason, answer.status().asException()));

@@ -1,8 +1,12 @@
 package io.rialto.client.sdk;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
 import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.shape.Throttling;
@@ -25,6 +29,16 @@ final class RetryingCall<Q, R> {
   /** What a reply says about retrying it. */
   interface Reading<R> {
     RefusalNote of(R reply);
+
+    /** Those of an attempt that is sent now. A call that has some travels in no batch. */
+    default Optional<Metadata> headers() {
+      return Optional.empty();
+    }
+
+    /** Whether the call goes on after this reply, which would otherwise end it. */
+    default boolean beginsAgain(RefusalNote settling) {
+      return false;
+    }
 
     /** Whether the call may be made again though it may have taken effect before. */
     default boolean mayRepeat() {
@@ -282,6 +296,7 @@ final class RetryingCall<Q, R> {
     return (method.equals(TradingGrpc.getExecuteMethod())
             || (wires.isRelay() && failuresInARow == 0))
         && reading.mayRepeat()
+        && reading.headers().isEmpty()
         && millisLeft > wires.pace().attempt() + CallBatcher.HOLD_MILLIS_MAX;
   }
 
@@ -292,7 +307,7 @@ final class RetryingCall<Q, R> {
     long left = millisLeft();
     SentMark mark =
         UnaryCall.start(
-            wires.channelTo(endpoint),
+            withHeaders(wires.channelTo(endpoint)),
             method,
             asked,
             // Who gives a call up that may not be made again gives up what it was for.
@@ -303,6 +318,14 @@ final class RetryingCall<Q, R> {
     if (reading.mayRepeat()) {
       mark.leaveTo(wires.silenceOf(endpoint));
     }
+  }
+
+  private Channel withHeaders(Channel channel) {
+    return reading
+        .headers()
+        .map(MetadataUtils::newAttachHeadersInterceptor)
+        .map(attaching -> ClientInterceptors.intercept(channel, attaching))
+        .orElse(channel);
   }
 
   /** Only the node that began a ranking has its later pages, and read replicas take turns. */
@@ -359,6 +382,8 @@ final class RetryingCall<Q, R> {
   private void settled(R reply, RefusalNote note) {
     slot.trouble = "";
     if (note.code() == ResultCode.NOT_LOGGED_IN_VALUE && wires.identity().renew(begunNanos)) {
+      attempt();
+    } else if (reading.beginsAgain(note)) {
       attempt();
     } else {
       end(reply, true);

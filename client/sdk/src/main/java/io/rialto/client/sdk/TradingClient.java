@@ -71,8 +71,9 @@ import java.util.function.Function;
  * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
  * result. Commands use no session, so concurrent ones are applied in any order. They block beyond
  * 50,000 unfinished ones, or the system property {@code rialto.sessionlessCommandsMax}, except in a
- * continuation. To settle an unknown outcome, make the same call again, from any client. Queries
- * are linearizable, except that a node shares a large ranking for some seconds.
+ * continuation. To settle an unknown outcome, make the same call again, from any client; one
+ * without a client id needs {@link #withRequestId}. Queries are linearizable, except that a node
+ * shares a large ranking for some seconds.
  */
 public final class TradingClient {
   /** As {@code closes_millis} in {@link #setRules}: now, unless the contest is closed already. */
@@ -81,9 +82,29 @@ public final class TradingClient {
   private final RialtoClient client;
   private final long waitMillisMax;
 
+  /** Empty if each call draws its own. */
+  private final String requestId;
+
   TradingClient(RialtoClient client, ClientOptions options) {
+    this(client, Math.min(ClientLimits.EVENT_WAIT_MILLIS_MAX, options.deadlineMillis() / 2), "");
+  }
+
+  private TradingClient(RialtoClient client, long waitMillisMax, String requestId) {
     this.client = client;
-    this.waitMillisMax = Math.min(ClientLimits.EVENT_WAIT_MILLIS_MAX, options.deadlineMillis() / 2);
+    this.waitMillisMax = waitMillisMax;
+    this.requestId = requestId;
+  }
+
+  /**
+   * A view for one command that has no client id: {@link #setRules}, {@link #setClosingPrice},
+   * {@link #correctRanking}, {@link #halt} or {@link #resume}. It is applied once per id, as with
+   * {@link RialtoClient#request}, so its repeat undoes no later change. Without this view, a repeat
+   * is another command.
+   *
+   * @throws IllegalArgumentException as {@link AccessClient#withRequestId}
+   */
+  public TradingClient withRequestId(String id) {
+    return new TradingClient(client, waitMillisMax, ChangeCall.Id.checked(id));
   }
 
   /**
@@ -339,10 +360,7 @@ public final class TradingClient {
         HaltReply::getHalt);
   }
 
-  /**
-   * Ends a halt and returns it; otherwise as {@link #halt}. After an unknown outcome, read {@link
-   * #halts} first, because a second call would also end a newer halt.
-   */
+  /** Ends a halt and returns it; otherwise as {@link #halt}. */
   public CompletableFuture<CallResult<Halt>> resume(String user, String symbol) {
     return commandOnce(
         user,
@@ -382,7 +400,7 @@ public final class TradingClient {
   private <R, T> CompletableFuture<CallResult<T>> commandOnce(
       String user, Message request, Parser<R> parser, Function<R, T> part) {
     return client
-        .request("", Commands.call(user, request))
+        .request(requestId, Commands.call(user, request))
         .thenApply(result -> read(result.reply(), parser, part));
   }
 

@@ -19,4 +19,7 @@ sealed interface Attempt {
   }
 
   record OfRequest(String requestId) implements Attempt {}
+
+  /** Administrative changes have request ids of their own. */
+  record OfChange(String requestId) implements Attempt {}
 }

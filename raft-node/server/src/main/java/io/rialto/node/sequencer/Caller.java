@@ -7,10 +7,19 @@ import io.rialto.proto.log.LoggedOperation;
  *
  * @param user empty for whoever has not logged in
  * @param version of the user, which the machine compares; 0 without a log-in
+ * @param change of the call that asks for the operation
  */
-public record Caller(String user, long version) {
+public record Caller(String user, long version, ChangeAttempt change) {
 
   public static final Caller NOBODY = new Caller("", 0);
+
+  public Caller(String user, long version) {
+    this(user, version, ChangeAttempt.NONE);
+  }
+
+  public Caller in(ChangeAttempt attempt) {
+    return new Caller(user, version, attempt);
+  }
 
   LoggedOperation.Builder operation() {
     LoggedOperation.Builder operation = LoggedOperation.newBuilder();

@@ -62,7 +62,12 @@ public final class Operations {
 
   /** What is wrong with the request; null if nothing. */
   public static Refusal fault(ExecuteRequest sent) {
-    String id = sent.getRequestId();
+    Refusal id = requestIdFault(sent.getRequestId());
+    return id == null ? fault(sent.getCommand()) : id;
+  }
+
+  /** What is wrong with a request id, which may be empty; null if nothing. */
+  public static Refusal requestIdFault(String id) {
     if (id.length() > Limits.REQUEST_ID_LENGTH_MAX
         || !id.chars().allMatch(c -> c >= ' ' && c <= '~')) {
       return Refusal.invalid(
@@ -72,7 +77,7 @@ public final class Operations {
               + Limits.REQUEST_ID_LENGTH_MAX
               + " printable ASCII characters");
     }
-    return fault(sent.getCommand());
+    return null;
   }
 
   /** What is wrong with the request; null if nothing. */
@@ -203,6 +208,10 @@ public final class Operations {
   public static Waiting order(Caller caller, Consumer<LoggedOperation.Builder> order, ReplyTo to) {
     LoggedOperation.Builder operation = caller.operation();
     order.accept(operation);
-    return Waiting.of(operation.build(), null, to);
+    Attempt attempt =
+        operation.hasChangeId()
+            ? new Attempt.OfChange(caller.request(operation.getChangeId().getRequestId()))
+            : null;
+    return Waiting.of(operation.build(), attempt, to).sentAt(caller.change().sentMillis());
   }
 }

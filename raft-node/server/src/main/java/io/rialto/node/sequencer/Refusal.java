@@ -158,6 +158,18 @@ public record Refusal(
     return code == ResultCode.WRONG_PASSWORD || THROTTLED.equals(message);
   }
 
+  /** For the repeat of a change that was applied, and whose reply had a secret. */
+  public static Refusal secretLost(long logIndex, String advice) {
+    return new Refusal(
+        ResultCode.SECRET_LOST,
+        "it was applied at log index "
+            + logIndex
+            + ", but only its first reply had the secret: "
+            + advice,
+        0,
+        null);
+  }
+
   public static Refusal wrongLink() {
     return new Refusal(
         ResultCode.WRONG_PASSWORD, "this login link is unknown, was used or has expired", 0, null);

@@ -47,9 +47,7 @@ public final class Replies {
   }
 
   public static Reply reply(Refusal refusal) {
-    return refused(Reply.newBuilder(), refusal)
-        .setClusterTimeMillis(refusal.clusterTimeMillis())
-        .build();
+    return refused(Reply.newBuilder(), refusal).build();
   }
 
   public static OpenSessionReply openSessionReply(Result result) {
@@ -105,6 +103,9 @@ public final class Replies {
     }
     if (reply.getDescriptorForType().findFieldByName("reason") != null) {
       set(reply, "reason", refusal.reason());
+    }
+    if (reply.getDescriptorForType().findFieldByName("cluster_time_millis") != null) {
+      set(reply, "cluster_time_millis", refusal.clusterTimeMillis());
     }
     return reply;
   }

@@ -47,7 +47,9 @@ public record InvitationCalls(Visitors visitors, String publicUrl) {
         client ->
             Answer.of(
                 InvitationJson.of(
-                    client.access().createInvitation(seats, life, question.text("group")),
+                    question
+                        .once(client.access())
+                        .createInvitation(seats, life, question.text("group")),
                     publicUrl)));
   }
 
@@ -55,6 +57,8 @@ public record InvitationCalls(Visitors visitors, String publicUrl) {
     String id = question.text("id");
     return visitors.send(
         question.token(),
-        client -> Answer.of(InvitationJson.of(client.access().revokeInvitation(id), publicUrl)));
+        client ->
+            Answer.of(
+                InvitationJson.of(question.once(client.access()).revokeInvitation(id), publicUrl)));
   }
 }

@@ -116,7 +116,8 @@ public record RosterCalls(Visitors visitors, String publicUrl) {
     return visitors.send(
         question.token(),
         client -> {
-          CardsReply reply = client.access().call(RosterGrpc.getMakeCardsMethod(), request);
+          CardsReply reply =
+              question.once(client.access()).call(RosterGrpc.getMakeCardsMethod(), request);
           ObjectNode json = AccessCalls.outcome(reply.getCode(), reply.getMessage());
           ArrayNode codes =
               json.put("url", publicUrl).put("expiresAt", reply.getEndMillis()).putArray("codes");
@@ -131,7 +132,8 @@ public record RosterCalls(Visitors visitors, String publicUrl) {
     return visitors.send(
         question.token(),
         client -> {
-          RosterReply reply = client.access().call(RosterGrpc.getRevokeCardsMethod(), request);
+          RosterReply reply =
+              question.once(client.access()).call(RosterGrpc.getRevokeCardsMethod(), request);
           return Answer.of(AccessCalls.outcome(reply.getCode(), reply.getMessage()));
         });
   }

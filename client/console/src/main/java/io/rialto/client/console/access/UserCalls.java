@@ -122,7 +122,8 @@ public final class UserCalls {
     return visitors.send(
         question.token(),
         client -> {
-          AccessReply reply = client.access().call(AccessGrpc.getSetTierMethod(), limits);
+          AccessReply reply =
+              question.once(client.access()).call(AccessGrpc.getSetTierMethod(), limits);
           return Answer.of(AccessCalls.outcome(reply.getCode(), reply.getMessage()));
         });
   }
@@ -166,8 +167,10 @@ public final class UserCalls {
         client -> {
           AccessReply reply =
               request.getIsNew()
-                  ? AccessChanges.addUser(client.access(), request.build())
-                  : client.access().call(AccessGrpc.getPutUserMethod(), request.build());
+                  ? AccessChanges.addUser(question.once(client.access()), request.build())
+                  : question
+                      .once(client.access())
+                      .call(AccessGrpc.getPutUserMethod(), request.build());
           return Answer.of(AccessCalls.outcome(reply.getCode(), reply.getMessage()));
         });
   }
@@ -177,7 +180,8 @@ public final class UserCalls {
     return visitors.send(
         question.token(),
         client -> {
-          MakeCodeReply reply = client.access().call(AccessGrpc.getMakeCodeMethod(), request);
+          MakeCodeReply reply =
+              question.once(client.access()).call(AccessGrpc.getMakeCodeMethod(), request);
           return Answer.of(
               AccessCalls.outcome(reply.getCode(), reply.getMessage())
                   .put("code", reply.getPasswordCode()));

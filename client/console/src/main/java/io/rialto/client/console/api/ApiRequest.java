@@ -3,6 +3,7 @@ package io.rialto.client.console.api;
 import com.google.protobuf.ByteString;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.ClientProbe;
+import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.MissingToken;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.client.sdk.GatewayClient;
@@ -16,6 +17,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
@@ -140,6 +142,30 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }
+  }
+
+  /** As {@link #requestId}, where the key is optional. */
+  Optional<String> requestIdIfKeyed() {
+    return http.getHeaders().contains(KEY) ? Optional.of(requestId("")) : Optional.empty();
+  }
+
+  /** Nodes know only the key's hash, so this puts the key into their message. */
+  JsonAnswer namingKey(JsonAnswer answer) {
+    String message = answer.body().path("message").asString("");
+    requestIdIfKeyed()
+        .map(id -> "request id " + id)
+        .filter(message::contains)
+        .ifPresent(
+            id -> answer.body().put("message", message.replace(id, KEY + " " + idempotencyKey())));
+    return answer;
+  }
+
+  /** Why it must not be sent on, if it {@link #isLate}. */
+  Optional<String> lateness() {
+    long nowMillis = System.currentTimeMillis();
+    return isLate(nowMillis)
+        ? Optional.of(SENT + " is too far from this gateway's clock, " + nowMillis)
+        : Optional.empty();
   }
 
   /** Whether it was held up so long that its key may have expired; false if it does not say. */

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -97,8 +98,8 @@ record CommandOperations(
 
   private CompletableFuture<CommandResult> send(ApiRequest request, Command command) {
     String requestId = request.requestId(command.getUser());
-    long nowMillis = System.currentTimeMillis();
-    if (!request.isLate(nowMillis)) {
+    Optional<String> lateness = request.lateness();
+    if (lateness.isEmpty()) {
       String key = request.idempotencyKey();
       return request
           .via(cluster)
@@ -106,10 +107,7 @@ record CommandOperations(
           .thenApply(result -> namingKey(result, requestId, key));
     }
     Reply late =
-        Reply.newBuilder()
-            .setCode(ResultCode.UNAVAILABLE)
-            .setMessage("Rialto-Sent-Millis is too far from this gateway's clock, " + nowMillis)
-            .build();
+        Reply.newBuilder().setCode(ResultCode.UNAVAILABLE).setMessage(lateness.get()).build();
     return CompletableFuture.completedFuture(
         new CommandResult(CommandResult.Kind.RETRY, late, 0, 0, 0));
   }

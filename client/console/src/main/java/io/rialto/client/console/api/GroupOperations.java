@@ -39,6 +39,7 @@ import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.trading.Consistency;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import tools.jackson.databind.JsonNode;
@@ -290,7 +291,8 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
   private CompletableFuture<JsonAnswer> commandOnce(
       ApiRequest request, Message call, TypedCalls.Fields fields) {
     TypedCalls calls = new TypedCalls(cluster, request);
-    return calls.withAuditName(user -> calls.commandOnce(user, call, fields));
+    Optional<String> requestId = request.requestIdIfKeyed();
+    return calls.withAuditName(user -> calls.commandOnce(user, requestId, call, fields));
   }
 
   private CompletableFuture<JsonAnswer> page(

@@ -6,8 +6,10 @@ import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.access.KeyReply;
 import io.rialto.proto.access.ListKeysReply;
+import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -22,7 +24,7 @@ record KeyOperations(GatewayClient cluster, Executor threads) {
     JsonBody body = JsonBody.parse(request.body().toByteArray()).only(List.of("name", "scope"));
     String name = body.text("name");
     String scope = body.text("scope");
-    return call(request, access -> answer(access.createKey(name, scope)));
+    return change(request, access -> access.createKey(name, scope));
   }
 
   CompletableFuture<JsonAnswer> list(ApiRequest request) {
@@ -34,13 +36,28 @@ record KeyOperations(GatewayClient cluster, Executor threads) {
     String user = owner(request);
     String path = Request.getPathInContext(request.http());
     String name = path.substring(path.lastIndexOf('/') + 1);
-    return call(request, access -> answer(access.revokeKey(name, user)));
+    return change(request, access -> access.revokeKey(name, user));
   }
 
   /** Empty for the caller. */
   private static String owner(ApiRequest request) {
     Map<String, String> parameters = request.parameters("user");
     return parameters.isEmpty() ? "" : ApiRequest.user(parameters);
+  }
+
+  private CompletableFuture<JsonAnswer> change(
+      ApiRequest request, Function<AccessClient, KeyReply> blocking) {
+    Optional<String> id = request.requestIdIfKeyed();
+    Optional<String> late = request.lateness();
+    if (late.isPresent()) {
+      return CompletableFuture.completedFuture(
+          JsonAnswer.of(ResultCode.UNAVAILABLE_VALUE, late.get()));
+    }
+    return call(
+        request,
+        access ->
+            request.namingKey(
+                answer(blocking.apply(id.map(access::withRequestId).orElse(access)))));
   }
 
   private CompletableFuture<JsonAnswer> call(

@@ -16,6 +16,7 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -121,13 +122,22 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
         .thenApply(result -> answer(command, result, fields));
   }
 
-  /** For any other: an id of its own keeps the gateway's retries from applying it twice. */
-  CompletableFuture<JsonAnswer> commandOnce(String user, Message call, Fields fields) {
+  /**
+   * For any other. Without the caller's id, one of its own keeps the gateway's retries from
+   * applying it twice.
+   */
+  CompletableFuture<JsonAnswer> commandOnce(
+      String user, Optional<String> requestId, Message call, Fields fields) {
+    Optional<String> late = request.lateness();
+    if (late.isPresent()) {
+      return refuse(ResultCode.UNAVAILABLE_VALUE, late.get());
+    }
     Command command = Commands.call(user, call);
     return request
         .via(cluster)
-        .request(request.token(), UUID.randomUUID().toString(), command)
-        .thenApply(result -> answer(command, result, fields));
+        .request(request.token(), requestId.orElseGet(() -> UUID.randomUUID().toString()), command)
+        .thenApply(result -> answer(command, result, fields))
+        .thenApply(request::namingKey);
   }
 
   CompletableFuture<JsonAnswer> query(Message query, Consistency consistency, Fields fields) {

@@ -3,6 +3,7 @@ package io.rialto.client.console.web;
 import io.rialto.client.cli.CallFailedException;
 import io.rialto.client.cli.Json;
 import io.rialto.client.console.ops.ReplyMemory;
+import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.RejectedException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -63,6 +64,12 @@ public final class PageCalls {
     /** A text of the question; empty if it is not there. */
     public String text(String name) {
       return body.path(name).asString("");
+    }
+
+    /** For a change, which is then applied once per {@code requestId}, if the question has one. */
+    public AccessClient once(AccessClient access) {
+      String requestId = text("requestId");
+      return requestId.isEmpty() ? access : access.withRequestId(requestId);
     }
 
     public boolean flag(String name) {

@@ -37,6 +37,7 @@ public final class PageFiles {
           "students.js",
           "roster.js",
           "cards.js",
+          "changes.js",
           "logins.js",
           "misdirected.js",
           "cluster.js",

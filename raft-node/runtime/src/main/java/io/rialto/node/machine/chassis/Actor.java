@@ -12,6 +12,9 @@ record Actor(User user) {
 
   /** Whether the operation needs no login, even if authentication is enabled. */
   static boolean mayBeAnybody(Operation operation) {
+    if (operation instanceof Operation.RequestChange change) {
+      return mayBeAnybody(change.order());
+    }
     return operation instanceof Operation.OwnOrder
         || operation instanceof Operation.RecoverAccess
         || operation instanceof Operation.AccessNote

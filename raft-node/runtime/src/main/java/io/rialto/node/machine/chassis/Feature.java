@@ -105,7 +105,9 @@ public enum Feature {
   RECEIPT_BLOCKS(10),
 
   /** A request id lasts for the retention of client ids, or is dated: see {@link RequestTable}. */
-  LASTING_REQUEST_IDS(11);
+  LASTING_REQUEST_IDS(11),
+  /** A change of users, logins or settings has a request id: see {@link ChangeDesk}. */
+  CHANGE_IDS(11);
 
   private final int firstFormat;
 

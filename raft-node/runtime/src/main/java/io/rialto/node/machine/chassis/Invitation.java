@@ -115,7 +115,11 @@ public record Invitation(
   }
 
   private static Invitation decode(byte[] row) {
-    RowDecoder value = new RowDecoder(row);
+    return read(new RowDecoder(row));
+  }
+
+  /** Reads to the end of the row. */
+  static Invitation read(RowDecoder value) {
     Invitation invitation =
         new Invitation(
             value.text(),
@@ -131,15 +135,17 @@ public record Invitation(
   }
 
   byte[] encode() {
-    RowEncoder row =
-        new RowEncoder()
-            .text(secret)
-            .number(seats)
-            .number(seatsTaken)
-            .text(createdBy)
-            .number(createdMillis)
-            .number(endMillis)
-            .number(life);
-    return (group.isEmpty() ? row : row.text(group)).toBytes();
+    return writeTo(new RowEncoder()).toBytes();
+  }
+
+  RowEncoder writeTo(RowEncoder row) {
+    row.text(secret)
+        .number(seats)
+        .number(seatsTaken)
+        .text(createdBy)
+        .number(createdMillis)
+        .number(endMillis)
+        .number(life);
+    return group.isEmpty() ? row : row.text(group);
   }
 }

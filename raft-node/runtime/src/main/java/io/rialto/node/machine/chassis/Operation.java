@@ -13,6 +13,7 @@ public sealed interface Operation
         Operation.EndSession,
         Operation.ByUser,
         Operation.AccessOrder,
+        Operation.RequestChange,
         Operation.AccessNote,
         ArchiveNote {
 
@@ -47,6 +48,13 @@ public sealed interface Operation
    * @param version of the user, as the node saw it that took the operation
    */
   record ByUser(String user, long version, Operation operation) implements Operation {}
+
+  /**
+   * An order that is applied once per request id; since storage format 11.
+   *
+   * @param digest the same for all attempts, although their orders have different salts and secrets
+   */
+  record RequestChange(String requestId, long digest, AccessOrder order) implements Operation {}
 
   /** Changes users, log-ins, or who may come in; only since the fifth form of rows. */
   sealed interface AccessOrder extends Operation {

@@ -89,6 +89,9 @@ final class OperationDesk {
       Answer answer = access.apply(order, actor, moment);
       return new Result(answer.reply(moment, 0), false, null);
     }
+    if (operation instanceof Operation.RequestChange change) {
+      return new ChangeDesk(rows, requests, access).apply(change, actor, place, moment);
+    }
     if (operation instanceof Operation.AccessNote note) {
       access.apply(note, moment);
       return new Result(Answer.done().reply(moment, 0), false, null);

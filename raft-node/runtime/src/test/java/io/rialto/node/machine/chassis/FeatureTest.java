@@ -78,6 +78,11 @@ class FeatureTest {
   }
 
   @Test
+  void administrativeChangesHaveIdsFromFormat11On() {
+    assertThat(addedBy(11)).contains(Feature.CHANGE_IDS);
+  }
+
+  @Test
   void rowsHaveAFeatureFromItsFirstFormatOn() {
     for (Feature feature : Feature.values()) {
       assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.DEVELOPMENT_FORM);

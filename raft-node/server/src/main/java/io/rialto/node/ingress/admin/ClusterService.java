@@ -311,6 +311,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
           Status.FAILED_PRECONDITION,
           "node " + membership.nodeId() + " does not lead",
           null);
+    } else if (request.getSeenLogIndex() != 0
+        && node.members().hasChangedSince(request.getSeenLogIndex())) {
+      fail(replies, Status.UNAVAILABLE, "the members have changed since this request", null);
     } else if (membership.hasReadReplica(id)) {
       node.replicas()
           .remove(id)
@@ -349,7 +352,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       return;
     }
     moves
-        .move(target, ingress.sequencer())
+        .move(target, request.getSeenLogIndex(), ingress.sequencer())
         .whenComplete(
             (reply, failure) -> {
               if (failure != null && failure.getCause() instanceof StatusRuntimeException refusal) {

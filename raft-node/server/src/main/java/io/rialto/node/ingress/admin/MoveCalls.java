@@ -48,12 +48,16 @@ final class MoveCalls implements AutoCloseable {
     this.peers = new PeerClient(transport);
   }
 
-  /** Fails with a {@link StatusRuntimeException} if the move is refused. */
-  CompletableFuture<MoveMemberReply> move(Member target, Sequencer sequencer) {
+  /**
+   * Fails with a {@link StatusRuntimeException} if the move is refused.
+   *
+   * @param seenIndex up to which the caller knew the log when it asked; 0 if it does not say
+   */
+  CompletableFuture<MoveMemberReply> move(Member target, long seenIndex, Sequencer sequencer) {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            return moveNow(target, sequencer);
+            return moveNow(target, seenIndex, sequencer);
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           } finally {
@@ -63,9 +67,11 @@ final class MoveCalls implements AutoCloseable {
         thread);
   }
 
-  private MoveMemberReply moveNow(Member target, Sequencer sequencer) throws IOException {
+  private MoveMemberReply moveNow(Member target, long seenIndex, Sequencer sequencer)
+      throws IOException {
     String id = target.id();
     Member current = requireMovable(target);
+    requireNoLaterMove(target, seenIndex);
     NodeStatus there = requireItselfAt(target);
     boolean needsFloor = membership.has(id) && !current.raft().equals(target.raft());
     Optional<Member> recorded =
@@ -123,6 +129,23 @@ final class MoveCalls implements AutoCloseable {
             member -> member.id().equals(target.id()) && !membership.listeners().contains(member))
         .findAny()
         .orElseThrow(() -> refusal("no member " + target.id()));
+  }
+
+  /** A request that was held up must not take the member back to where it was. */
+  private void requireNoLaterMove(Member target, long seenIndex) {
+    Optional<Member> later =
+        membership
+            .moves()
+            .recorded(target.id())
+            .filter(move -> seenIndex != 0 && move.getLogIndex() > seenIndex)
+            .map(move -> Member.of(move.getMember()))
+            .filter(moved -> !moved.equals(target));
+    if (later.isPresent()) {
+      throw Status.UNAVAILABLE
+          .withDescription(
+              target.id() + " has moved to " + later.get().addresses() + " since this request")
+          .asRuntimeException();
+    }
   }
 
   private NodeStatus requireItselfAt(Member target) {

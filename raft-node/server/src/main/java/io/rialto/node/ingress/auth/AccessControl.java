@@ -44,7 +44,7 @@ public final class AccessControl implements AutoCloseable {
             new FairHashing(
                 new RemotePasswordHashing(peers.leaders(), peers.connections(), hashing)));
     notes = new LoginActivityRecorder(sequencer);
-    operations = new AccessOperations(sequencer);
+    operations = new AccessOperations(sequencer, machine);
     recovery =
         options
             .recoveryPassword()

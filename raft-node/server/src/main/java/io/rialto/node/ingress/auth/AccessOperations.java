@@ -3,8 +3,14 @@ package io.rialto.node.ingress.auth;
 import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.Failures;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.Invitation;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.ChangeAttempt;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
@@ -20,8 +26,10 @@ import java.util.function.Function;
 public final class AccessOperations {
 
   private final Sequencer sequencer;
+  private final ReplicatedMachine machine;
 
-  public AccessOperations(Sequencer sequencer) {
+  public AccessOperations(Sequencer sequencer, ReplicatedMachine machine) {
+    this.machine = machine;
     this.sequencer = sequencer;
   }
 
@@ -66,7 +74,15 @@ public final class AccessOperations {
         new ReplyTo() {
           @Override
           public void settled(Result result) {
-            answer(out, settled.apply(result));
+            Reply reply = result.reply();
+            if (result.duplicate()
+                && caller.change().hasSecret()
+                && reply.outcome() == Outcome.OK) {
+              // This attempt's own secret was never stored.
+              refuse(out, kind, Refusal.secretLost(reply.index(), adviceOnLostSecret(reply)));
+            } else {
+              answer(out, settled.apply(result));
+            }
           }
 
           @Override
@@ -74,7 +90,21 @@ public final class AccessOperations {
             refuse(out, kind, refusal);
           }
         };
-    sequencer.accept(List.of(Operations.order(caller, order, replyTo)));
+    Consumer<LoggedOperation.Builder> once =
+        order.andThen(logged -> addId(caller.change(), logged));
+    sequencer.accept(List.of(Operations.order(caller, once, replyTo)));
+  }
+
+  private void addId(ChangeAttempt change, LoggedOperation.Builder logged) {
+    if (!change.requestId().isEmpty() && machine.standing().has(Feature.CHANGE_IDS)) {
+      logged.getChangeIdBuilder().setRequestId(change.requestId()).setDigest(change.digest());
+    }
+  }
+
+  private static String adviceOnLostSecret(Reply first) {
+    return first.body() instanceof Invitation invitation
+        ? "revoke the invitation " + invitation.id() + ", and create one under a new id"
+        : "ask for another under a new id, after revoking it if it is an API key";
   }
 
   static <R extends Message> void refuse(StreamObserver<R> out, R kind, Refusal refusal) {

@@ -64,7 +64,7 @@ public final class ApiKeyService extends ApiKeysGrpc.ApiKeysImplBase {
     }
     byte[] secret = Token.newSecret();
     operations.submit(
-        identity.caller(),
+        Authentication.caller(),
         operation ->
             operation
                 .getLogInBuilder()
@@ -99,7 +99,7 @@ public final class ApiKeyService extends ApiKeysGrpc.ApiKeysImplBase {
       return;
     }
     operations.submit(
-        identity.caller(),
+        Authentication.caller(),
         operation -> operation.getLogOutBuilder().setUser(user).setKeyName(request.getName()),
         out,
         KIND,

@@ -92,7 +92,7 @@ public final class Authentication {
   }
 
   public static Caller caller() {
-    return identity().caller();
+    return identity().caller().in(ChangeHeaders.attempt());
   }
 
   /** Where that call comes from, also if another node has passed it on. */

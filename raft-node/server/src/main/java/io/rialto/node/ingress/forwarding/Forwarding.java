@@ -9,6 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.ChangeHeaders;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Origin;
@@ -99,6 +100,7 @@ public final class Forwarding {
     if (logIn != null) {
       toLeader.put(Authentication.AUTHORIZATION, logIn);
     }
+    toLeader.merge(headers, ChangeHeaders.KEYS);
     Metadata toCaller = new Metadata();
     toCaller.put(FORWARDED_BY, leaders.nodeId());
     toCaller.put(LEADER, leader.get().getEndpoint());

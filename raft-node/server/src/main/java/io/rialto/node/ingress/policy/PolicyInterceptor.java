@@ -9,6 +9,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.ChangeHeaders;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.policy.Policy.Audience;
@@ -64,7 +65,8 @@ public final class PolicyInterceptor implements ServerInterceptor {
     ServerServiceDefinition bound = service.bindService();
     return ServerInterceptors.intercept(
         ServerInterceptors.useMarshalledMessages(
-            ServerInterceptors.intercept(bound, this, new LargeReplies(refusals)),
+            ServerInterceptors.intercept(
+                bound, new ChangeHeaders(refusals), this, new LargeReplies(refusals)),
             new UnparsedMessages()),
         new MessageGuard(bound.getServiceDescriptor(), refusals));
   }

@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.proto.log.ChangeId;
 import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
@@ -117,6 +118,10 @@ public final class EntryDecoder {
 
   private Operation operation(long index, LoggedOperation logged, int version) {
     Operation asked = asked(index, logged, version);
+    if (logged.hasChangeId() && asked instanceof Operation.AccessOrder order) {
+      ChangeId id = logged.getChangeId();
+      asked = new Operation.RequestChange(id.getRequestId(), id.getDigest(), order);
+    }
     return logged.getCallerVersion() == 0
         ? asked
         : new Operation.ByUser(logged.getCaller(), logged.getCallerVersion(), asked);

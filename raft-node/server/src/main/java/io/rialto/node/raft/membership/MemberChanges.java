@@ -5,6 +5,7 @@ import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.TakenId;
 import io.rialto.node.raft.EngineOrders;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -72,6 +73,17 @@ public final class MemberChanges {
   public CompletableFuture<Boolean> admit(
       Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
     return withoutUpgrades(term -> step(term, newcomer, appliedIndex, trial));
+  }
+
+  /** Whether the latest configuration is committed, and newer than this log index. */
+  public boolean hasChangedSince(long logIndex) {
+    try {
+      RaftServer.Division engine = server.getDivision(group);
+      long changed = engine.getRaftConf().getLogEntryIndex();
+      return changed > logIndex && changed <= engine.getRaftLog().getLastCommittedIndex();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Runs the admission of a voter or a read replica, unless an upgrade is in flight. */

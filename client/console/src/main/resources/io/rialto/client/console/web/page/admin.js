@@ -1,7 +1,7 @@
 // What the tabs of operators and administrators are built from.
 import { html } from "./lit-html.js";
 import { refresh } from "./calls.js";
-import { ask } from "./link.js";
+import { askOnce } from "./changes.js";
 import { forget, outcome } from "./orders.js";
 import { say, state } from "./state.js";
 
@@ -69,7 +69,7 @@ export function copyable(id, text) {
  */
 export async function apply(call, question, success) {
   try {
-    const answer = await ask(call, question);
+    const answer = await askOnce(call, question);
     const { name, message } = answer;
     tell(name === "OK" ? `${success(answer)} ${message}`.trim() : message.replace(`${name}: `, ""));
   } catch (failure) {

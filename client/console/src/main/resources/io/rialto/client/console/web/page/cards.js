@@ -3,10 +3,11 @@ import { html } from "./lit-html.js";
 import { live } from "./directives/live.js";
 import { panel, tell } from "./admin.js";
 import { refresh } from "./calls.js";
+import { askOnce } from "./changes.js";
 import { confirmed } from "./dialog.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
-import { HOME, Refused, ask } from "./link.js";
+import { HOME, Refused } from "./link.js";
 import { change } from "./state.js";
 import { nameOf } from "./students.js";
 
@@ -47,7 +48,7 @@ async function inBatches(call, students, question, cardsOf, success) {
       const batch = students.slice(done, done + BATCH_SIZE_MAX);
       const users = batch.map(({ user }) => user);
       made = made.filter(({ student }) => !users.includes(student.user));
-      const answer = await ask(call, { ...question, users });
+      const answer = await askOnce(call, { ...question, users });
       if (answer.name !== "OK") throw new Refused(answer.message.replace(/^[A-Z_]+: /u, ""));
       made = [...made, ...cardsOf(batch, answer)];
     }

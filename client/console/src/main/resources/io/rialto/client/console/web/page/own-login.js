@@ -3,15 +3,16 @@
 import { html } from "./lit-html.js";
 import { NAME_RULE, userFault } from "./account.js";
 import { tell } from "./admin.js";
+import { askOnce } from "./changes.js";
 import { once, submit } from "./gesture.js";
 import { ask } from "./link.js";
 import { change, submitted } from "./state.js";
 
 let isSending = false;
 
-/** @param {string} call @param {object} question @returns {Promise<any>} the answer, if it is OK */
-async function done(call, question) {
-  const answer = await ask(call, question);
+/** @param {string} call @param {object} question @param {typeof ask} send @returns {Promise<any>} the answer, if it is OK */
+async function done(call, question, send = askOnce) {
+  const answer = await send(call, question);
   if (answer.name !== "OK") throw new Error(answer.name === "USER_EXISTS" ? "That name is taken." : answer.message.replace(`${answer.name}: `, ""));
   return answer;
 }
@@ -28,7 +29,7 @@ async function create(event) {
     const { administratorsWithoutPassword } = await ask("setup", {});
     if (!administratorsWithoutPassword.includes(user)) await done("put-user", { user, role: "administrator", isNew: true });
     const { code } = await done("reset-code", { user });
-    await done("password", { user, code, password, remember: true });
+    await done("password", { user, code, password, remember: true }, ask);
     location.reload();
   } catch (failure) {
     tell(failure);

@@ -1,0 +1,59 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.Optional;
+
+/**
+ * Applies a change of users, logins or settings once per request id, so that a late attempt undoes
+ * no later change. It shares the {@link RequestTable} with commands.
+ */
+record ChangeDesk(Rows rows, RequestTable requests, AccessRules access) {
+
+  /** No command's id has a control character, so no command meets a {@link RecordedChange}. */
+  private static final String ID_PREFIX = "\t";
+
+  Result apply(Operation.RequestChange change, Actor actor, int place, Moment moment) {
+    if (!rows.has(Feature.CHANGE_IDS)) {
+      return first(access.apply(change.order(), actor, moment), moment);
+    }
+    Actor owner = ownerOf(change.order(), actor);
+    String id = ID_PREFIX + change.requestId();
+    byte[] row = requests.recorded(owner, id);
+    if (row != null) {
+      RecordedChange recorded = RecordedChange.decode(row);
+      return recorded.digest() == change.digest()
+          ? new Result(recorded.reply(), true, null)
+          : first(reused(change.requestId()), moment);
+    }
+    Optional<Answer> noRoom = requests.refusal(owner, id, "", moment);
+    if (noRoom.isPresent() && !isNeededToRegainControl(change.order())) {
+      return first(noRoom.get(), moment);
+    }
+    Result result = first(access.apply(change.order(), actor, moment), moment);
+    if (noRoom.isEmpty()) {
+      RecordedChange record = new RecordedChange(change.digest(), result.reply());
+      requests.record(owner, id, "", moment, place, record.encode());
+    }
+    return result;
+  }
+
+  /** Who logs in or sets a password has no login yet, but has proven to be that user. */
+  private Actor ownerOf(Operation.AccessOrder order, Actor actor) {
+    return order instanceof Operation.OwnOrder
+        ? new Actor(AccessReader.user(rows, order.user()))
+        : actor;
+  }
+
+  /** A leaked key that has used up its user's ids must not keep that user from ending it. */
+  private static boolean isNeededToRegainControl(Operation.AccessOrder order) {
+    return order instanceof Operation.OwnOrder || order instanceof Operation.RevokeKey;
+  }
+
+  private static Answer reused(String requestId) {
+    return Answer.rejected(
+        Outcome.SEQUENCE_REUSED, "request id " + requestId + " was used before for another change");
+  }
+
+  private static Result first(Answer answer, Moment moment) {
+    return new Result(answer.reply(moment, 0), false, null);
+  }
+}
