@@ -23,12 +23,7 @@ final class ChangeOptions {
   private boolean isGiven;
   private final Map<Message, Integer> steps = new HashMap<>();
 
-  @Option(
-      names = "--request-id",
-      paramLabel = "ID",
-      description =
-          "Idempotency key: in storage format 11, the change is applied at most once per id. To"
-              + " settle an unknown outcome, run it again with the same id (default: a new id).")
+  @Option(names = "--request-id", paramLabel = "ID", description = RequestOptions.ID_HELP)
   void setId(String given) {
     if (!given.matches("[!-~]([ -~]{0,62}[!-~])?")) {
       throw new ParameterException(

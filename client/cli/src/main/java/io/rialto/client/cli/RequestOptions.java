@@ -9,6 +9,13 @@ import picocli.CommandLine.Spec;
 /** What names a single command: for the audit log, and for sending it again. */
 final class RequestOptions {
 
+  /** Also of {@link ChangeOptions}, so that the reference describes the option once. */
+  static final String ID_HELP =
+      "Idempotency key: a command or change is applied at most once per id. To learn the outcome"
+          + " of an earlier run, run it again with the same id. An id lasts 30 days by default."
+          + " Before storage format 11 it lasts 10 minutes, and does not protect changes to users"
+          + " or the archive (default: a new id).";
+
   private static final int ID_LENGTH_MAX = 64;
 
   @Spec(Spec.Target.MIXEE)
@@ -20,13 +27,7 @@ final class RequestOptions {
       description = "The transaction number in the audit log (default: assigned by the service).")
   private long number;
 
-  @Option(
-      names = "--request-id",
-      paramLabel = "ID",
-      description =
-          "Idempotency key: a command is applied at most once per id. To learn the outcome"
-              + " of an earlier command, run it again with the same id. An id lasts 30 days by"
-              + " default, and 10 minutes before storage format 11 (default: a new id).")
+  @Option(names = "--request-id", paramLabel = "ID", description = ID_HELP)
   private String id;
 
   /** The transaction number; 0 if none was given. */
