@@ -19,10 +19,8 @@
     <!-- A machine has a version of its own, and its authors format as they like. -->
     <rialto.version>0.5.0</rialto.version>
     <spotless.check.skip>true</spotless.check.skip>
-    <!-- Whether a clock, randomness or I/O in the rules fails the build. Otherwise it is a warning. -->
-    <rialto.determinism.strict>false</rialto.determinism.strict>
-    <!-- Set by the profile api-level-2. -->
-    <rialto.determinism.order.strict>false</rialto.determinism.order.strict>
+    <!-- Whether a finding of the determinism checks fails the build. -->
+    <rialto.determinism.strict>true</rialto.determinism.strict>
   </properties>
 
   <dependencies>
@@ -37,7 +35,7 @@
   <build>
     <finalName>${project.artifactId}</finalName>
     <plugins>
-      <!-- Copies all classes but the model's for the check of iteration order, and warns of state in the service's fields. -->
+      <!-- Copies all classes but the model's for the check of iteration order, and finds state in the service's fields. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -78,14 +76,26 @@
                 </exec>
                 <property name="rialto.service.listing" value=""/>
                 <!-- javap indents a field by two spaces, and its annotations by more. -->
-                <concat taskname="fields">
+                <loadresource property="rialto.service.fields" quiet="true">
                   <propertyresource name="rialto.service.listing"/>
                   <filterchain>
                     <replaceregex pattern="^ {2}\w[^({\n]*;\R( {4}.*\R)*? +io.rialto.machine.OutsideRules$" replace="" flags="gm"
                                   byline="false"/>
                     <containsregex pattern="^ {2}(?!.*\bfinal )\w[^({]* ([^ (){]+);$"
-                                   replace="The service's field \1 is not final. Fields are not replicated: keep state in rows"/>
+                                   replace="The service's field \1 is not final. Fields are not replicated: keep state in rows, or mark a field that no rule reads with @OutsideRules"/>
                   </filterchain>
+                </loadresource>
+                <property name="rialto.service.fields" value=""/>
+                <fail message="${rialto.service.fields}">
+                  <condition>
+                    <and>
+                      <istrue value="${rialto.determinism.strict}"/>
+                      <length string="${rialto.service.fields}" trim="true" when="greater" length="0"/>
+                    </and>
+                  </condition>
+                </fail>
+                <concat taskname="fields">
+                  <propertyresource name="rialto.service.fields"/>
                 </concat>
               </target>
             </configuration>
@@ -197,7 +207,7 @@
               <goal>check</goal>
             </goals>
             <configuration>
-              <failOnViolation>${rialto.determinism.order.strict}</failOnViolation>
+              <failOnViolation>${rialto.determinism.strict}</failOnViolation>
               <failOnMissingClasses>false</failOnMissingClasses>
               <suppressAnnotations>
                 <annotation>io.rialto.machine.OutsideRules</annotation>
@@ -286,18 +296,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>api-level-2</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/resources/META-INF/services/io.rialto.machine.ServiceV2</exists>
-        </file>
-      </activation>
-      <properties>
-        <rialto.determinism.order.strict>${rialto.determinism.strict}</rialto.determinism.order.strict>
-      </properties>
-    </profile>
-  </profiles>
 </project>

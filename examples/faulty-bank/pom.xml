@@ -11,8 +11,4 @@
 
   <artifactId>faulty-bank</artifactId>
   <description>An exercise: a bank with a planted bug.</description>
-
-  <properties>
-    <rialto.determinism.strict>true</rialto.determinism.strict>
-  </properties>
 </project>

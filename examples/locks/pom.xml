@@ -16,7 +16,6 @@
 
   <properties>
     <spotless.check.skip>${unknownJdk}</spotless.check.skip>
-    <rialto.determinism.strict>true</rialto.determinism.strict>
   </properties>
 
   <dependencies>
