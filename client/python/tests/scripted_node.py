@@ -62,6 +62,7 @@ class ScriptedNode(
         self.whenever_asked: Callable[[], None] = lambda: None
         self.members: list[str] = []
         self.request_id_retention_millis = 0
+        self.schema = cluster_pb2.GetSchemaReply()
         self.status_tokens: list[str] = []
         self._status_asked = threading.Condition()
         self.new_passwords: list[access_pb2.SetPasswordRequest] = []
@@ -87,6 +88,9 @@ class ScriptedNode(
         with self._status_asked:
             enough = len(self.status_tokens) + 2
             assert self._status_asked.wait_for(lambda: len(self.status_tokens) >= enough, timeout=20), "nobody asks"
+
+    def GetSchema(self, request: cluster_pb2.GetSchemaRequest, context: Any) -> cluster_pb2.GetSchemaReply:
+        return self.schema
 
     def Status(self, request: cluster_pb2.StatusRequest, context: Any) -> cluster_pb2.NodeStatus:
         with self._status_asked:

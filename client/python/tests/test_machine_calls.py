@@ -5,10 +5,11 @@ from __future__ import annotations
 import importlib
 import math
 import re
-import re
 import signal
+import subprocess
 import threading
 import time
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count
 from pathlib import Path
@@ -17,6 +18,8 @@ from typing import Any
 
 import pytest
 from conftest import Connect, StartNode
+from google.protobuf.descriptor_pb2 import FileDescriptorSet
+from google.protobuf.timestamp_pb2 import Timestamp
 from google.protobuf.wrappers_pb2 import BytesValue, StringValue
 from real_cluster import CHECKOUT, started
 from scripted_node import Lost
@@ -25,6 +28,7 @@ from test_other_schemas import compile_all
 
 from rialto import Client, Consistency, RejectedError, ResultCode, RetryError, UnknownCallOutcomeError, _limits
 from rialto._contract import trading_pb2 as trading
+from rialto._fingerprint import fingerprint
 from rialto._request_ids import Report, RequestRetention
 from rialto._unknown_requests import RetryWindow, UnknownRequests
 from rialto.replies import CallReply
@@ -53,8 +57,39 @@ def test_a_command_keeps_its_request_id_across_retries(locks: Any, start_node: S
     first, second, third, other = (each.request_id for each in node.requests)
     assert "" != first == second == third != other
     call = trading.MachineCall(type="locks.AcquireRequest", body=request.SerializeToString())
-    assert all(each.command == trading.Command(user="ada", call=call) and each.sent_millis for each in node.requests)
+    schema = fingerprint(request.DESCRIPTOR, locks.Claim.DESCRIPTOR)
+    command = trading.Command(user="ada", call=call, schema_fingerprint=schema)
+    assert all(each.command == command and each.sent_millis for each in node.requests)
     assert node.tokens == ["Bearer secret"] * 4
+
+
+def test_the_nodes_schema_serves_instead_of_generated_classes(
+    locks: Any, start_node: StartNode, connect: Connect
+) -> None:
+    node = start_node()
+    node.schema.files.append(locks.DESCRIPTOR.serialized_pb)
+    node.answers.append(trading.QueryReply(body=locks.Claim(token=7).SerializeToString()))
+    client = connect(node)
+    types = client.message_types()
+    assert client.message_types() is types
+    assert client.query(types["locks.HoldsRequest"](lock="door"), types["locks.Claim"]).body.token == 7
+    assert node.queries[0].schema_fingerprint == fingerprint(locks.HoldsRequest.DESCRIPTOR, locks.Claim.DESCRIPTOR)
+
+
+def test_a_fingerprint_is_that_of_the_java_sdk(tmp_path: Path, start_node: StartNode, connect: Connect) -> None:
+    """CallSchemaCheckTest has the same figure for the same file."""
+    schemas = CHECKOUT / "raft-node/server/src/test/protobuf"
+    # Debian's protoc comes without the well-known types.
+    known = FileDescriptorSet()
+    Timestamp.DESCRIPTOR.file.CopyToProto(known.file.add())
+    (tmp_path / "known").write_bytes(known.SerializeToString())
+    inputs = [f"-I{schemas}", f"--descriptor_set_in={tmp_path}/known", "shelf.proto"]
+    subprocess.run(["protoc", *inputs, "--include_imports", f"-o{tmp_path}/set"], check=True)
+    node = start_node()
+    files = FileDescriptorSet.FromString((tmp_path / "set").read_bytes()).file
+    node.schema.files.extend(each.SerializeToString() for each in files)
+    types = connect(node).message_types()
+    assert zlib.crc32(fingerprint(types["shelf.Box"].DESCRIPTOR, types["board.Notes"].DESCRIPTOR)) == 4035095632
 
 
 def test_a_rejection_has_the_rules_reason(locks: Any, start_node: StartNode, connect: Connect) -> None:

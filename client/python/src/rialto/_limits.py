@@ -4,8 +4,10 @@ SEQUENCE_WINDOW = 65_535
 """How far a sequence may be above the lowest unanswered one."""
 MESSAGE_BYTES_MAX = 16 * 1024 * 1024
 """A reply; the service sends far less."""
-REQUEST_BYTES_MAX = 66 * 1024
+REQUEST_BYTES_MAX = 74 * 1024
 """A larger request is rejected unsent; no valid one reaches this."""
+FINGERPRINT_ITEMS_MAX = 1_024
+"""Fields and enum values that a schema fingerprint lists one by one."""
 EVENT_PAGE_MAX = 1000
 """Events in one reply."""
 EVENT_WAIT_SECONDS_MAX = 3.0

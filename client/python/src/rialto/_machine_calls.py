@@ -11,6 +11,7 @@ from google.protobuf.message import DecodeError, Message
 from . import _limits
 from ._contract import trading_pb2 as trading
 from ._desk import rejection
+from ._fingerprint import fingerprint
 from ._request_ids import text_of
 from ._typed_calls import TypedCalls
 from .codes import Consistency
@@ -27,8 +28,9 @@ def call(calls: TypedCalls, user: str, request: Message, reply_type: type[M], re
         # A node would take it for none, and apply each retry.
         raise ValueError("a request id must not be empty")
     sent_id = request_id or calls.dated_id()
+    schema = fingerprint(request.DESCRIPTOR, reply_type.DESCRIPTOR)
     try:
-        reply = calls.command(user, request, sent_id, shows_id=True)
+        reply = calls.command(user, request, sent_id, shows_id=True, fingerprint=schema)
     except RialtoError:
         raise
     except BaseException as interruption:
@@ -47,10 +49,11 @@ def query(
     _require_method(request, reply_type, is_query=True)
     if not wait_seconds >= 0:
         raise ValueError(f"a wait is 0 or more seconds, not {wait_seconds}")
+    schema = fingerprint(request.DESCRIPTOR, reply_type.DESCRIPTOR)
     end = time.monotonic() + wait_seconds
     while True:
         poll_end = min(end, time.monotonic() + _limits.EVENT_WAIT_SECONDS_MAX) if wait_seconds else None
-        reply = calls.machine_query(request, Consistency(consistency), poll_end)
+        reply = calls.machine_query(request, schema, Consistency(consistency), poll_end)
         if not reply.timed_out or time.monotonic() >= end:
             break
     if reply.code != trading.OK:

@@ -171,6 +171,12 @@ def _once(stub: Callable[[Any], Any], name: str) -> Method[Any, Any]:
 
 
 STATUS: Invoke[cluster.StatusRequest, cluster.NodeStatus] = _unwatched(cluster_pb2_grpc.ClusterStub, "Status")
+GET_SCHEMA: Method[cluster.GetSchemaRequest, cluster.GetSchemaReply] = Method(
+    # The reply has no code: every answer settles the call.
+    _unary(cluster_pb2_grpc.ClusterStub, "GetSchema"),
+    lambda _: trading.Reply(),
+    is_read=True,
+)
 COMMAND: Method[trading.SessionCommand, trading.Reply] = Method(_command, _itself, is_command=True)
 OPEN_SESSION: Method[trading.OpenSessionRequest, trading.OpenSessionReply] = Method(_trading("OpenSession"), _itself)
 END_SESSION: Method[trading.EndSessionRequest, trading.EndSessionReply] = Method(_trading("EndSession"), _itself)

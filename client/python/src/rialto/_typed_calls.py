@@ -38,15 +38,23 @@ class TypedCalls:
         return drawn
 
     def command(
-        self, user: str, request: Any, request_id: str | DatedId = "", *, shows_id: bool = False
+        self,
+        user: str,
+        request: Any,
+        request_id: str | DatedId = "",
+        *,
+        shows_id: bool = False,
+        fingerprint: bytes = b"",
     ) -> trading.Reply:
         """Without a request id, the request must be idempotent by itself. With `shows_id`, the caller's user settles an
         unknown outcome by passing the id again."""
         with self._gate.call():
-            return self._command(user, request, request_id, shows_id)
+            return self._command(user, request, request_id, shows_id, fingerprint)
 
-    def _command(self, user: str, request: Any, request_id: str | DatedId, shows_id: bool) -> trading.Reply:
-        command = trading.Command(user=user, call=_call_of(request))
+    def _command(
+        self, user: str, request: Any, request_id: str | DatedId, shows_id: bool, fingerprint: bytes
+    ) -> trading.Reply:
+        command = trading.Command(user=user, call=_call_of(request), schema_fingerprint=fingerprint)
         shown_id = text_of(request_id) if shows_id else ""
         earlier = self._unknown.window_of(shown_id, command)
         window = earlier or RetryWindow(self.retention if request_id else None)
@@ -102,7 +110,9 @@ class TypedCalls:
             self._seen_log.seen(reply.cluster_life, reply.log_index)
         return reply
 
-    def machine_query(self, request: Any, consistency: Consistency, poll_end: float | None) -> trading.QueryReply:
+    def machine_query(
+        self, request: Any, fingerprint: bytes, consistency: Consistency, poll_end: float | None
+    ) -> trading.QueryReply:
         """A read of a custom state machine, which a node may hold until `poll_end`; the deadline counts from then."""
         call = _call_of(request)
         question: Question
@@ -113,6 +123,7 @@ class TypedCalls:
             question = self._seen_log.question(consistency)
             return trading.QueryRequest(
                 call=call,
+                schema_fingerprint=fingerprint,
                 consistency=trading.Consistency.Name(question.consistency),
                 min_log_index=question.min_log_index,
                 # With 0, the node would not say whether the query awaits anything.

@@ -5,14 +5,14 @@ from __future__ import annotations
 import threading
 import time
 import weakref
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from types import TracebackType
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from google.protobuf.message import Message
 
-from . import _limits, _machine_calls, _reading, replies
+from . import _limits, _machine_calls, _reading, _schema, replies
 from ._changes import Changes
 from ._connections import Connections
 from ._contract import access_pb2
@@ -128,12 +128,21 @@ class Client:
         """Orders, transfers, events, the latest quotes and the cluster's rules, over this client's connections."""
         return self._trading
 
+    def message_types(self) -> Mapping[str, Any]:
+        """The message classes of the custom state machine's jar in force, by full name, for `call` and `query`.
+
+        It asks a node each time, and returns the same classes while the schema is the same. Raises RetryError if no
+        node serves a schema, as for trading.
+        """
+        with self._gate.call():
+            return _schema.message_types(self._anybody, self._deadline_seconds)
+
     def call(
         self, user: str, request: Message, reply_type: type[M], *, request_id: str | None = None
     ) -> replies.CallReply[M]:
         """Sends a command of a custom state machine, which is applied once per request id. It needs no session.
 
-        `request` and `reply_type` are of the classes that protoc has generated from the state machine's schema. If the
+        `request` and `reply_type` are of `message_types`, or of the classes that protoc has generated. If the
         schema rules them out, TypeError is raised and nothing is sent. `request_id` has 1 to 64 printable ASCII
         characters, and lasts 30 days by default, or 10 minutes before storage format 11. Without one the client draws
         an id that lasts 10 minutes, and that format 11 then refuses.

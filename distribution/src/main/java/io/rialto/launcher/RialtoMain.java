@@ -14,7 +14,9 @@ import io.rialto.chaos.prove.ProveVerb;
 import io.rialto.chaos.run.cli.ChaosVerb;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterVariables;
+import io.rialto.client.cli.JarSchema;
 import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.MeantSchema;
 import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ReadingSubcommands;
 import io.rialto.client.cli.ShortUsageErrors;
@@ -23,6 +25,7 @@ import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
 import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
+import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.Build;
 import io.rialto.subprocess.ParentWatch;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,16 +81,26 @@ public final class RialtoMain implements Runnable {
         verb.startsWith("-")
             || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
     try {
-      Optional<MachineJar> machine =
+      String[] words = Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length);
+      Optional<MachineJar> file =
           isOurs ? machineThatHas(verb, arguments) : machineMeant(arguments);
-      if (machine.isPresent()) {
-        return executeOf(
-            machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length));
+      List<ToolProvider> tools = file.map(MachineJar::tools).orElse(List.of());
+      Optional<ToolProvider> tool = toolOf(file, words);
+      if (tool.isPresent()) {
+        String[] rest = Arrays.copyOfRange(words, 1, words.length);
+        return new Ending(tool.get().run(whole.getOut(), whole.getErr(), rest), false);
+      }
+      Optional<MeantSchema> schema =
+          file.isPresent() || (!isOurs && mayBeCustom(whole, verb))
+              ? MeantSchema.of(List.of(words), variables(), file.map(JarSchema::of))
+              : Optional.empty();
+      if (schema.isPresent()) {
+        return executeOf(schema.get(), tools, whole, words);
       }
       if (verb.equals("call")) {
         throw new IllegalArgumentException(
             "./rialto call NAME runs a method of a custom state machine, but none is known here:"
-                + " give its --cluster DIR or --machine JAR");
+                + " give its --cluster DIR, or --endpoints of a node that answers");
       }
       Ending ending = parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
       if (ending.exitCode() != 0
@@ -167,13 +181,34 @@ public final class RialtoMain implements Runnable {
   }
 
   private static boolean has(MachineJar machine, String verb) {
-    return MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb))
+    return hasMethod(machine, verb)
         || machine.tools().stream().anyMatch(tool -> tool.name().equals(verb));
   }
 
-  private static Ending executeOf(MachineJar machine, CommandLine whole, String... arguments) {
+  private static boolean hasMethod(MachineJar machine, String verb) {
+    return MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb));
+  }
+
+  /** A method goes before a tool of the same name. */
+  private static Optional<ToolProvider> toolOf(Optional<MachineJar> file, String... words) {
+    return file.stream()
+        .flatMap(jar -> jar.tools().stream())
+        .filter(tool -> tool.name().equals(words[0]))
+        .filter(tool -> !hasMethod(file.orElseThrow(), tool.name()))
+        .findFirst();
+  }
+
+  /** Without a jar, the nodes are asked only for names that trading does not have. */
+  private static boolean mayBeCustom(CommandLine whole, String verb) {
+    return verb.equals("call")
+        || (!whole.getSubcommands().containsKey(verb)
+            && typedCalls().stream().noneMatch(call -> call.name().equals(verb)));
+  }
+
+  private static Ending executeOf(
+      MeantSchema meant, List<ToolProvider> tools, CommandLine whole, String... arguments) {
     CommandLine line =
-        commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
+        commandLineOf(MachineVerbs.of(meant)).setOut(whole.getOut()).setErr(whole.getErr());
     if (line.getSubcommands().containsKey(arguments[0])) {
       if (Subcommands.isReserved(arguments[0])) {
         // Its help and usage errors show the way that reaches it.
@@ -181,20 +216,12 @@ public final class RialtoMain implements Runnable {
       }
       return parseAndRun(line, arguments);
     }
-    int exitCode =
-        machine.tools().stream()
-            .filter(tool -> tool.name().equals(arguments[0]))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the cluster's state machine is "
-                            + machine.contract().name()
-                            + ", whose subcommands are "
-                            + String.join(", ", MachineVerbs.synopses(machine))))
-            .run(
-                whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
-    return new Ending(exitCode, false);
+    Contract contract = meant.schema().contract();
+    throw new IllegalArgumentException(
+        "the cluster's state machine is "
+            + contract.name()
+            + ", whose subcommands are "
+            + String.join(", ", MachineVerbs.synopses(contract, tools)));
   }
 
   /** To read the options of all verbs takes a good part of a start. */

@@ -132,7 +132,7 @@ class HttpApiIT {
     assertThat(one.get("/summary?user=nobody").status()).isEqualTo(404);
     assertThat(one.get("/summary?user=alice&consistancy=stale").status()).isEqualTo(400);
     assertThat(one.command("e", " ".repeat(20_000)).status()).isEqualTo(413);
-    assertThat(one.post("/methods/Buy", "{}").at("/message")).contains("--machine");
+    assertThat(one.post("/methods/Buy", "{}").at("/message")).contains("there is no such method");
   }
 
   @Test

@@ -95,6 +95,7 @@ public final class CommandShape {
     }
     return checkUser(command.getUser())
         .or(() -> MachineCalls.check(command.getCall(), bytesMax))
+        .or(() -> SchemaFingerprint.check(command.getSchemaFingerprint()))
         .orElseGet(() -> numberFault(command.getNumber()));
   }
 

@@ -33,6 +33,9 @@ public final class ShapeLimits {
   /** The same for a custom state machine of API level 2. */
   public static final int LARGE_CALL_BYTES_MAX = 65_536;
 
+  /** The fields and enum values that a {@link SchemaFingerprint} lists one by one. */
+  public static final int FINGERPRINT_ITEMS_MAX = 1_024;
+
   /** How much of a bad value an error message shows. */
   static final int SHOWN_LENGTH_MAX = 80;
 

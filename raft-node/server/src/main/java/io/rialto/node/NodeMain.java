@@ -4,14 +4,17 @@ import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.ratis.DeserializationFilter;
 import io.rialto.node.repair.ProcessRestart;
 import io.rialto.node.repair.RepairOptions;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.shape.JarDigests;
 import io.rialto.proto.shape.SavedText;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * One node in the foreground: serves until it is told to stop, or halts with one of {@link
@@ -38,6 +42,14 @@ public final class NodeMain implements Callable<Integer> {
   @Mixin private NodeOptions options;
 
   @Mixin private MachineOption machine;
+
+  @Option(
+      names = "--accept-incompatible",
+      paramLabel = "DIGEST",
+      description =
+          "Let the jar with this SHA-256 take over at a halting entry although its schema is"
+              + " incompatible with the one in force.")
+  private String acceptedDigest;
 
   @Mixin private RepairOptions repairOptions;
 
@@ -94,10 +106,17 @@ public final class NodeMain implements Callable<Integer> {
     }
   }
 
+  private HostedMachine hosted() {
+    HostedMachine hosted = machine.blueprint();
+    return acceptedDigest != null && hosted instanceof Plugged custom
+        ? custom.acceptingIncompatible(JarDigests.require(acceptedDigest))
+        : hosted;
+  }
+
   private void serve() throws StartException, InterruptedException {
     options.check();
     repairOptions.check();
-    NodeConfig config = new NodeConfig(options, repairOptions, machine.blueprint(), NodeHooks.NONE);
+    NodeConfig config = new NodeConfig(options, repairOptions, hosted(), NodeHooks.NONE);
     StartChecks.memoryShortage(
             StoreOptions.machineBytes(), Runtime.getRuntime().maxMemory(), config.storeOptions())
         .ifPresent(LOG::warn);

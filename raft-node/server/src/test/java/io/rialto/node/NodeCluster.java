@@ -315,7 +315,7 @@ public final class NodeCluster implements AutoCloseable {
 
   public CompletableFuture<Long> upgrade() {
     String leader = leader();
-    return ingress(leader).upgradeRows(node(leader).machine().leadership().term());
+    return ingress(leader).upgradeRows(node(leader).machine().leadership().term(), "");
   }
 
   public TradingGrpc.TradingFutureStub futures(String id) {

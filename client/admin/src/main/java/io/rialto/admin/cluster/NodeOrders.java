@@ -142,17 +142,22 @@ public final class NodeOrders implements AutoCloseable {
 
   /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
   public UpgradeRowsReply upgradeRows() throws ClusterException, InterruptedException {
-    return upgradeRows("");
+    return upgradeRows("", "");
   }
 
-  /** The same, if the leader's configured jar has this digest; empty for any. */
-  public UpgradeRowsReply upgradeRows(String digest) throws ClusterException, InterruptedException {
+  /**
+   * The same, if the leader's configured jar has this digest; empty for any.
+   *
+   * @param accepted the digest of a jar whose schema may be incompatible; empty for none
+   */
+  public UpgradeRowsReply upgradeRows(String digest, String accepted)
+      throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String leader = statuses.requireReadyLeader();
       requireNewVersion(statuses);
       String endpoint = cluster.node(leader).endpoint();
       return await(
-          client.upgradeRows(endpoint, digest),
+          client.upgradeRows(endpoint, digest, accepted),
           "the upgrade is not confirmed, and is safe to repeat");
     }
   }

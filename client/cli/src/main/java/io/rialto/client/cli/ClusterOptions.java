@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import io.rialto.client.sdk.RialtoClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,6 +49,10 @@ final class ClusterOptions {
     } catch (IllegalArgumentException fault) {
       throw new NoClusterException(fault.getMessage(), fault);
     }
+  }
+
+  List<String> endpoints() throws IOException {
+    return place.endpoints();
   }
 
   Duration deadline() {

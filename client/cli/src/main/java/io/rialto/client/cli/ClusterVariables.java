@@ -84,6 +84,18 @@ public final class ClusterVariables {
     return !endpoints.isEmpty() && !has(words, "--endpoints") && !has(words, "--cluster");
   }
 
+  /** The options that the variables stand for beside these arguments, unchecked. */
+  List<String> naming(List<String> words) {
+    List<String> options = new ArrayList<>();
+    if (chooseFor(words)) {
+      options.add("--endpoints=" + endpoints);
+    }
+    if (!tls.isEmpty() && !has(words, "--tls") && !has(words, "--cluster") && isTlsMeant(words)) {
+      options.add("--tls=" + tls);
+    }
+    return options;
+  }
+
   /** Makes the subcommands of {@code line} use the variables, and returns it. */
   public CommandLine applyTo(CommandLine line) {
     if (endpoints.isEmpty() && tls.isEmpty()) {

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.client.sdk.TypedQuery;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
@@ -49,6 +50,8 @@ final class MachineVerb implements Callable<Integer> {
   private final Contract.Method method;
   private final Contract contract;
   private final RequestOptions request = new RequestOptions();
+
+  private Optional<MeantSchema> unconfirmed = Optional.empty();
 
   @Spec private CommandSpec spec;
 
@@ -153,6 +156,11 @@ final class MachineVerb implements Callable<Integer> {
             () -> new TypeConversionException("give 1 to 999999 and s, m, h or d, such as 30s"));
   }
 
+  /** No call is sent until a node has said that this schema is in force. */
+  void confirmFirst(MeantSchema schema) {
+    unconfirmed = Optional.of(schema);
+  }
+
   boolean isQuery() {
     return method.isQuery();
   }
@@ -173,9 +181,13 @@ final class MachineVerb implements Callable<Integer> {
       String requestId =
           method.isQuery() ? null : request.id().orElseGet(() -> UUID.randomUUID().toString());
       Outcome outcome =
-          method.isQuery()
-              ? ask(client, message)
-              : new Outcome(send(client, requestId, message), false);
+          doubt(client)
+              .map(why -> new Outcome(unavailable(why), false))
+              .orElseGet(
+                  () ->
+                      method.isQuery()
+                          ? ask(client, message)
+                          : new Outcome(send(client, requestId, message), false));
       CommandResult.Kind kind = CommandResult.Kind.of(outcome.reply().getCodeValue());
       if (json) {
         console.printJson(json(kind, outcome, requestId));
@@ -192,6 +204,25 @@ final class MachineVerb implements Callable<Integer> {
       console.complain(spec.name() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
     }
+  }
+
+  private Optional<String> doubt(RialtoClient client) throws IOException {
+    if (unconfirmed.isEmpty()) {
+      return Optional.empty();
+    }
+    // Unlike a question for the status, this is repeated until a node answers.
+    WhoAmIReply who = whoAmI(client);
+    return CommandResult.Kind.of(who.getCodeValue()) == CommandResult.Kind.RETRY
+        ? Optional.of(who.getMessage())
+        : unconfirmed.get().doubt(client, cluster.endpoints());
+  }
+
+  private static WhoAmIReply whoAmI(RialtoClient client) {
+    return client.access().call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+  }
+
+  private static Reply unavailable(String why) {
+    return Reply.newBuilder().setCode(ResultCode.UNAVAILABLE).setMessage(why).build();
   }
 
   private Message message() {
@@ -212,22 +243,22 @@ final class MachineVerb implements Callable<Integer> {
   private Reply send(RialtoClient client, String requestId, Message message) {
     String user = spec.findOption(USER).getValue();
     if (user == null) {
-      WhoAmIReply who =
-          client.access().call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+      WhoAmIReply who = whoAmI(client);
       if (who.getCode() != ResultCode.OK) {
-        return Reply.newBuilder()
-            .setCode(ResultCode.UNAVAILABLE)
-            .setMessage(who.getMessage())
-            .build();
+        return unavailable(who.getMessage());
       }
       user = who.getUser().isEmpty() ? "guest" : who.getUser();
     }
-    Command command = Commands.call(user, message).toBuilder().setNumber(request.number()).build();
+    Command command =
+        Commands.call(user, message, method.reply().getDescriptorForType()).toBuilder()
+            .setNumber(request.number())
+            .build();
     RepeatAdvice.noteRequestId(requestId);
     return client.request(requestId, command).join().reply();
   }
 
-  private Outcome ask(RialtoClient client, Message query) {
+  private Outcome ask(RialtoClient client, Message message) {
+    TypedQuery query = TypedQuery.of(message, method.reply().getDescriptorForType());
     Consistency consistency = spec.findOption(CONSISTENCY).getValue();
     if (consistency == Consistency.UNRECOGNIZED) {
       throw new ParameterException(spec.commandLine(), CONSISTENCY + " must be strict or stale");

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -61,6 +62,15 @@ public final class MachineVerbs {
     return ofContract(machine.contract());
   }
 
+  /** The same of the schema in force. */
+  public static List<CommandSpec> of(MeantSchema meant) {
+    List<CommandSpec> verbs = ofContract(meant.schema().contract());
+    if (!meant.isConfirmed()) {
+      verbs.forEach(verb -> ((MachineVerb) verb.userObject()).confirmFirst(meant));
+    }
+    return verbs;
+  }
+
   /** The same of any contract. */
   public static List<CommandSpec> ofContract(Contract contract) {
     return contract.methods().stream().map(method -> MachineVerb.spec(method, contract)).toList();
@@ -81,11 +91,16 @@ public final class MachineVerbs {
    * {@code call watch PREFIX}.
    */
   public static List<String> synopses(MachineJar machine) {
+    return synopses(machine.contract(), machine.tools());
+  }
+
+  /** The same for a schema and tools that need not be of one jar. */
+  public static List<String> synopses(Contract contract, List<ToolProvider> ownTools) {
     Stream<String> methods =
-        of(machine).stream()
+        ofContract(contract).stream()
             .map(
                 verb -> typed(verb.name()) + ((MachineVerb) verb.userObject()).fields().synopsis());
-    Stream<String> tools = machine.tools().stream().map(tool -> typed(tool.name()));
+    Stream<String> tools = ownTools.stream().map(tool -> typed(tool.name()));
     return Stream.concat(methods, tools).toList();
   }
 

@@ -9,6 +9,7 @@ import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.Commands;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.TestCallsProto;
 import io.rialto.proto.testcalls.TopUpRequest;
 import io.rialto.proto.trading.QueryReply;
@@ -44,7 +45,11 @@ class TypedCallVerbTest {
 
       assertThat(topUp.getCommandName()).isEqualTo("top-up");
       assertThat(node.requests.get(0).getCommand())
-          .isEqualTo(Commands.call("ann", TopUpRequest.newBuilder().setTargetCents(500).build()));
+          .isEqualTo(
+              Commands.call(
+                  "ann",
+                  TopUpRequest.newBuilder().setTargetCents(500).build(),
+                  Cash.getDescriptor()));
       assertThat(exitCode).isOne();
       assertThat(out.toString()).contains("\"detail\":\"ALREADY_FUNDED\"");
     }

@@ -1,6 +1,6 @@
 package io.rialto.client.console;
 
-import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.JarSchema;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.ClassCalls;
 import io.rialto.client.console.access.InvitationCalls;
@@ -10,6 +10,7 @@ import io.rialto.client.console.access.SetupCall;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.api.Api;
+import io.rialto.client.console.api.ServedSchemas;
 import io.rialto.client.console.machines.AgentScript;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.machines.MachineKeys;
@@ -61,6 +62,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -102,6 +104,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final Playground playground;
   private final LogInCookie cookie;
   private final MachineReports reports;
+  private final ServedSchemas schemas;
   private final History history = new History();
   private final Viewers viewers = new Viewers();
   private final Refusals refusals = new Refusals();
@@ -123,17 +126,18 @@ public final class ConsoleServer implements AutoCloseable {
     this(cluster, options, Optional.empty());
   }
 
-  /** The same, and the HTTP API also serves the methods of a custom state machine. */
+  /** The same, and the HTTP API serves these methods unless the nodes name a jar. */
   public ConsoleServer(ClientOptions cluster, ConsoleOptions options, Optional<Contract> machine)
       throws IOException {
-    this(cluster, ReadPreference.VOTERS, options, machine);
+    this(
+        cluster,
+        ReadPreference.VOTERS,
+        options,
+        machine.map(contract -> new JarSchema("", contract, 0)));
   }
 
   ConsoleServer(
-      ClientOptions cluster,
-      ReadPreference reads,
-      ConsoleOptions options,
-      Optional<Contract> machine)
+      ClientOptions cluster, ReadPreference reads, ConsoleOptions options, Optional<JarSchema> file)
       throws IOException {
     this.options = options;
     MachineKeys keys = MachineKeys.of(options.machineKeys());
@@ -146,7 +150,8 @@ public final class ConsoleServer implements AutoCloseable {
             options.needsAuthentication(),
             refusals,
             knownBrowsers(keys));
-    api = new Api(cluster, reads, access, machine);
+    schemas = new ServedSchemas(nodes, cluster.endpoints(), file);
+    api = new Api(cluster, reads, access, schemas);
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
@@ -190,7 +195,7 @@ public final class ConsoleServer implements AutoCloseable {
             new RequestCredentials(access, cookie, reports, api),
             sockets,
             refusals,
-            machine.filter(MachineVerbs::isCustom)));
+            schemas::custom));
     gracefulStop = new GracefulStop(context);
     server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();
@@ -201,6 +206,10 @@ public final class ConsoleServer implements AutoCloseable {
       sockets.getOpenSessions().forEach(ConsoleServer::suspend);
     }
     broadcast.beat(cluster);
+    schemas.observe(
+        cluster.nodes().stream()
+            .filter(NodeView::answers)
+            .collect(Collectors.toMap(NodeView::endpoint, NodeView::latest, (one, same) -> one)));
     if (cluster.nodes().stream().anyMatch(NodeView::answers)) {
       cookie.nameIsKnown();
     }

@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Home;
+import io.rialto.client.cli.JarSchema;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleOptions;
@@ -11,7 +12,6 @@ import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.ReadPreference;
-import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.CertificateMetrics;
 import io.rialto.metrics.Metrics;
@@ -216,7 +216,7 @@ public final class ConsoleVerb implements Callable<Integer> {
       if (options.needsAuthentication()) {
         requireLocks(cluster, options);
       }
-      try (ConsoleServer server = new ConsoleServer(cluster, reads, options, contract())) {
+      try (ConsoleServer server = new ConsoleServer(cluster, reads, options, jarFile())) {
         try {
           Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
         } catch (IllegalStateException stoppedWhileStarting) {
@@ -241,13 +241,13 @@ public final class ConsoleVerb implements Callable<Integer> {
     }
   }
 
-  /** The page works without the cluster's jar, so only one that was named must load. */
-  private Optional<Contract> contract() throws IOException {
+  /** The nodes serve the schema, so only a jar that was named must load. */
+  private Optional<JarSchema> jarFile() throws IOException {
     try {
       return (machine.jar().isPresent() ? machine.jar() : place.machine().map(MachineJar::load))
-          .map(MachineJar::contract);
+          .map(JarSchema::of);
     } catch (IllegalArgumentException fault) {
-      complain("the HTTP API serves no methods: " + fault.getMessage());
+      complain("the HTTP API takes the schema from the nodes: " + fault.getMessage());
       return Optional.empty();
     }
   }

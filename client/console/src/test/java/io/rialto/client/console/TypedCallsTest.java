@@ -119,7 +119,11 @@ class TypedCallsTest {
       HttpResponse<String> rejected = topUp(gateway);
 
       assertThat(node.requests.get(0).getCommand())
-          .isEqualTo(Commands.call("ann", TopUpRequest.newBuilder().setTargetCents(500).build()));
+          .isEqualTo(
+              Commands.call(
+                  "ann",
+                  TopUpRequest.newBuilder().setTargetCents(500).build(),
+                  Cash.getDescriptor()));
       assertThat(done).contains("\"reply\":{\"cashCents\":\"500\"}");
       assertThat(rejected.statusCode()).isEqualTo(409);
       assertThat(rejected.body()).contains("\"detail\":\"ALREADY_FUNDED\"");

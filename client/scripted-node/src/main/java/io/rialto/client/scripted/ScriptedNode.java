@@ -13,6 +13,8 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.GetSchemaReply;
+import io.rialto.proto.cluster.GetSchemaRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.cluster.TakeSnapshotReply;
@@ -146,6 +148,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   /** What the node says of itself. */
   public volatile NodeStatus status = NodeStatus.newBuilder().setNodeId("scripted").build();
+
+  /** Null for a node of 0.5.0, which serves none. */
+  public volatile GetSchemaReply schema;
 
   public final AtomicInteger readsUnanswered = new AtomicInteger();
 
@@ -459,6 +464,17 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
   }
 
   private final class Cluster extends ClusterGrpc.ClusterImplBase {
+
+    @Override
+    public void getSchema(GetSchemaRequest request, StreamObserver<GetSchemaReply> response) {
+      GetSchemaReply served = schema;
+      if (served == null) {
+        super.getSchema(request, response);
+      } else {
+        response.onNext(served);
+        response.onCompleted();
+      }
+    }
 
     @Override
     public void status(StatusRequest request, StreamObserver<NodeStatus> response) {

@@ -67,7 +67,7 @@ final class ClientLimits {
   static final long MEMBERS_ASKED_MILLIS = 5_000;
 
   /** A larger request is rejected unsent; no valid one reaches this. */
-  static final int REQUEST_BYTES_MAX = 66 * 1024;
+  static final int REQUEST_BYTES_MAX = 74 * 1024;
 
   /**
    * A request id is sent for this long after it may have been applied, until the cluster reports

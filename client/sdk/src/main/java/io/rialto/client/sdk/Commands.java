@@ -1,11 +1,15 @@
 package io.rialto.client.sdk;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SchemaFingerprint;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.MachineCall;
 import java.security.PrivateKey;
+import java.util.Optional;
 
 /**
  * Makes the commands of the trading rules, to be {@linkplain RialtoClient#submit submitted}; {@link
@@ -218,7 +222,19 @@ public final class Commands {
    * commands keep their order.
    */
   public static Command call(String user, Message request) {
-    return carrying(user, MachineCalls.of(request));
+    return carrying(
+        user, MachineCalls.of(request), SchemaFingerprint.of(request.getDescriptorForType()));
+  }
+
+  /**
+   * The same for a caller who will decode the reply as this type. Without it, a node checks the
+   * reply's schema only if the request's own file declares the service.
+   */
+  public static Command call(String user, Message request, Descriptor reply) {
+    return carrying(
+        user,
+        MachineCalls.of(request),
+        SchemaFingerprint.of(request.getDescriptorForType(), Optional.of(reply)));
   }
 
   /**
@@ -228,10 +244,17 @@ public final class Commands {
    * @param key Ed25519, of one of the machine's signers
    */
   public static Command fact(String user, Message fact, long atMillis, PrivateKey key) {
-    return carrying(user, MachineCalls.signed(fact, atMillis, key));
+    return carrying(
+        user,
+        MachineCalls.signed(fact, atMillis, key),
+        SchemaFingerprint.of(fact.getDescriptorForType()));
   }
 
-  private static Command carrying(String user, MachineCall call) {
-    return Command.newBuilder().setUser(user).setCall(call).build();
+  private static Command carrying(String user, MachineCall call, ByteString fingerprint) {
+    return Command.newBuilder()
+        .setUser(user)
+        .setCall(call)
+        .setSchemaFingerprint(fingerprint)
+        .build();
   }
 }

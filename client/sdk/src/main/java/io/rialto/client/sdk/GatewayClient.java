@@ -5,7 +5,6 @@ import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
-import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.SecretText;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
@@ -159,7 +158,13 @@ public final class GatewayClient implements AutoCloseable {
 
   /** See {@link RialtoClient#query}. */
   public CompletableFuture<QueryReply> query(String token, Message query, Consistency consistency) {
-    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    return query(token, TypedQuery.of(query), consistency);
+  }
+
+  /** The same for a query that names its reply type. */
+  public CompletableFuture<QueryReply> query(
+      String token, TypedQuery query, Consistency consistency) {
+    QueryRead read = new QueryRead(query, consistency, seenLog);
     return call(
         token, TradingGrpc.getQueryMethod(), read::request, read::answered, Readings::queryReply);
   }
@@ -167,7 +172,13 @@ public final class GatewayClient implements AutoCloseable {
   /** See {@link RialtoClient#query(Message, Consistency, Duration)}. */
   public CompletableFuture<QueryReply> query(
       String token, Message query, Consistency consistency, Duration wait) {
-    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    return query(token, TypedQuery.of(query), consistency, wait);
+  }
+
+  /** The same for a query that names its reply type. */
+  public CompletableFuture<QueryReply> query(
+      String token, TypedQuery query, Consistency consistency, Duration wait) {
+    QueryRead read = new QueryRead(query, consistency, seenLog);
     return new WaitingQuery(wiresOf(token), options, read, wait, resultThread).start();
   }
 

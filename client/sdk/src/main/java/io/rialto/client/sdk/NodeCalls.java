@@ -6,6 +6,8 @@ import io.grpc.Status;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.CompareSchemasRequest;
+import io.rialto.proto.cluster.GetSchemaReply;
+import io.rialto.proto.cluster.GetSchemaRequest;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.MoveMemberReply;
 import io.rialto.proto.cluster.MoveMemberRequest;
@@ -141,11 +143,23 @@ final class NodeCalls {
         options.deadline().toMillis());
   }
 
-  CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint, String digest) {
+  CompletableFuture<GetSchemaReply> schema(String endpoint) {
+    return send(
+        endpoint,
+        ClusterGrpc.getGetSchemaMethod(),
+        GetSchemaRequest.getDefaultInstance(),
+        Math.min(options.deadlineMillis(), wires.pace().attempt()));
+  }
+
+  CompletableFuture<UpgradeRowsReply> upgradeRows(
+      String leaderEndpoint, String digest, String accepted) {
     return send(
         leaderEndpoint,
         ClusterGrpc.getUpgradeRowsMethod(),
-        UpgradeRowsRequest.newBuilder().setConfiguredDigest(digest).build(),
+        UpgradeRowsRequest.newBuilder()
+            .setConfiguredDigest(digest)
+            .setAcceptIncompatibleDigest(accepted)
+            .build(),
         options.deadline().toMillis());
   }
 

@@ -1,19 +1,18 @@
 package io.rialto.client.sdk;
 
 import io.rialto.proto.trading.Consistency;
-import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 
 /** A query, asked anew for each attempt as a {@link SummaryRead} is. */
 final class QueryRead {
-  private final MachineCall call;
+  private final TypedQuery query;
   private final Consistency consistency;
   private final SeenLog seenLog;
   private SeenLog.Question question;
 
-  QueryRead(MachineCall call, Consistency consistency, SeenLog seenLog) {
-    this.call = call;
+  QueryRead(TypedQuery query, Consistency consistency, SeenLog seenLog) {
+    this.query = query;
     this.consistency = consistency;
     this.seenLog = seenLog;
   }
@@ -21,7 +20,8 @@ final class QueryRead {
   QueryRequest request() {
     question = seenLog.question(consistency);
     return QueryRequest.newBuilder()
-        .setCall(call)
+        .setCall(query.call())
+        .setSchemaFingerprint(query.schemaFingerprint())
         .setConsistency(question.consistency())
         .setMinLogIndex(question.minLogIndex())
         .build();

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.rialto.proto.cluster.CompareSchemasReply;
+import io.rialto.proto.cluster.GetSchemaReply;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
@@ -182,6 +183,11 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @param query a request of the machine's own contract
    */
   public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+    return query(TypedQuery.of(query), consistency);
+  }
+
+  /** The same for a query that names its reply type. */
+  public CompletableFuture<QueryReply> query(TypedQuery query, Consistency consistency) {
     return sessionless.query(query, consistency);
   }
 
@@ -194,13 +200,19 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<QueryReply> query(
       Message query, Consistency consistency, Duration wait) {
+    return query(TypedQuery.of(query), consistency, wait);
+  }
+
+  /** The same for a query that names its reply type. */
+  public CompletableFuture<QueryReply> query(
+      TypedQuery query, Consistency consistency, Duration wait) {
     return sessionless.query(query, consistency, wait);
   }
 
   /** Asks a query of a custom state machine, and parses its reply. */
   public <T> CompletableFuture<CallResult<T>> query(
       Message query, Consistency consistency, Parser<T> replyParser) {
-    return parsed(query(query, consistency), replyParser);
+    return parsed(query(ReplyTypes.query(query, replyParser), consistency), replyParser);
   }
 
   /**
@@ -209,7 +221,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public <T> CompletableFuture<CallResult<T>> query(
       Message query, Consistency consistency, Duration wait, Parser<T> replyParser) {
-    return parsed(query(query, consistency, wait), replyParser);
+    return parsed(query(ReplyTypes.query(query, replyParser), consistency, wait), replyParser);
   }
 
   private static <T> CompletableFuture<CallResult<T>> parsed(
@@ -225,7 +237,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * Executes a command of a custom state machine as {@link #execute} does, and parses its reply.
    */
   public <T> CallResult<T> call(String user, Message request, Parser<T> replyParser) {
-    CommandResult result = execute(Commands.call(user, request));
+    CommandResult result = execute(ReplyTypes.command(user, request, replyParser));
     // The outcome in a session that has ended can be unknown, although the code is a rejection's.
     Reply reply =
         result.kind() == CommandResult.Kind.UNKNOWN
@@ -421,7 +433,27 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<UpgradeRowsReply> upgradeRows(
       String leaderEndpoint, String configuredDigest) {
-    return nodeCalls.upgradeRows(leaderEndpoint, configuredDigest);
+    return upgradeRows(leaderEndpoint, configuredDigest, "");
+  }
+
+  /**
+   * The same, even if the jar's schema is incompatible with the one in force, which the leader
+   * otherwise refuses.
+   *
+   * @param acceptedDigest that jar's SHA-256 in hex, or its first 12 digits or more
+   */
+  public CompletableFuture<UpgradeRowsReply> upgradeRows(
+      String leaderEndpoint, String configuredDigest, String acceptedDigest) {
+    return nodeCalls.upgradeRows(leaderEndpoint, configuredDigest, acceptedDigest);
+  }
+
+  /**
+   * The schema of the jar that is in force on a node; tried once.
+   *
+   * @return fails with {@link IOException} for trading, or if no answer came
+   */
+  public CompletableFuture<GetSchemaReply> schema(String endpoint) {
+    return nodeCalls.schema(endpoint);
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.rialto.client.sdk;
 
-import com.google.protobuf.Message;
-import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
@@ -64,9 +62,9 @@ final class SessionlessCalls {
     return future;
   }
 
-  CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+  CompletableFuture<QueryReply> query(TypedQuery query, Consistency consistency) {
     ResultFuture<QueryReply> future = new ResultFuture<>(resultThread);
-    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    QueryRead read = new QueryRead(query, consistency, seenLog);
     wires.call(
         TradingGrpc.getQueryMethod(),
         read::request,
@@ -76,8 +74,8 @@ final class SessionlessCalls {
     return future;
   }
 
-  CompletableFuture<QueryReply> query(Message query, Consistency consistency, Duration wait) {
-    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+  CompletableFuture<QueryReply> query(TypedQuery query, Consistency consistency, Duration wait) {
+    QueryRead read = new QueryRead(query, consistency, seenLog);
     return new WaitingQuery(wires, options, read, wait, resultThread).start();
   }
 }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A machine's commands and queries, known by the types of their requests. Any thread. */
 public final class Contract {
@@ -28,7 +29,7 @@ public final class Contract {
    * A command or a query.
    *
    * @param name as the .proto file has it
-   * @param request an empty one, of the generated class
+   * @param request an empty one, of the generated class if there is one
    * @param reply the same
    */
   public record Method(String name, boolean isQuery, Message request, Message reply) {
@@ -86,23 +87,31 @@ public final class Contract {
     service
         .contract()
         .getMethods()
-        .forEach(method -> add(method, service.getClass().getClassLoader()));
+        .forEach(method -> add(method, type -> empty(type, service.getClass().getClassLoader())));
   }
 
-  private Contract(String name, FileDescriptor schema) {
+  private Contract(String name, FileDescriptor schema, boolean takesLargeRequests) {
     this.name = name;
     this.schema = schema;
-    takesLargeRequests = false;
+    this.takesLargeRequests = takesLargeRequests;
   }
 
   /** That of a .proto service alone, whose generated classes are on this class's class path. */
   public static Contract of(String name, ServiceDescriptor service) {
-    Contract contract = new Contract(name, service.getFile());
-    service.getMethods().forEach(method -> contract.add(method, Contract.class.getClassLoader()));
+    return of(name, service, false, type -> empty(type, Contract.class.getClassLoader()));
+  }
+
+  static Contract of(
+      String name,
+      ServiceDescriptor service,
+      boolean takesLargeRequests,
+      Function<Descriptor, Message> empty) {
+    Contract contract = new Contract(name, service.getFile(), takesLargeRequests);
+    service.getMethods().forEach(method -> contract.add(method, empty));
     return contract;
   }
 
-  private void add(MethodDescriptor method, ClassLoader classes) {
+  private void add(MethodDescriptor method, Function<Descriptor, Message> empty) {
     if (method.isClientStreaming() || method.isServerStreaming()) {
       throw new IllegalArgumentException(
           method.getFullName() + " streams, but a method must have one request and one reply");
@@ -114,8 +123,8 @@ public final class Contract {
             new Method(
                 method.getName(),
                 isQuery,
-                empty(method.getInputType(), classes),
-                empty(method.getOutputType(), classes)));
+                empty.apply(method.getInputType()),
+                empty.apply(method.getOutputType())));
     if (other != null) {
       throw new IllegalArgumentException(
           other.name() + " and " + method.getName() + " need a type of request each");

@@ -66,6 +66,26 @@ public interface HostedMachine extends Blueprint {
     return Optional.empty();
   }
 
+  /**
+   * Why its jar must not follow the one in force: it would misread the rows, or nobody can tell.
+   * Empty also if the operator has accepted the jar. Blocks while it loads classes.
+   *
+   * @param accepted the digest that the operator has named; may be empty
+   */
+  default Optional<String> whyIncompatible(String accepted) {
+    return Optional.empty();
+  }
+
+  /** The same for a takeover, which the operator accepts when the node starts. */
+  default Optional<String> whyNoTakeover() {
+    return Optional.empty();
+  }
+
+  /** The digest of the stored jar that applies entries at the moment; empty if there is none. */
+  default String jarInForce() {
+    return "";
+  }
+
   /** Whether its jar's manifest names other jars, which a stored copy would not find. */
   default boolean hasClassPath() {
     return false;

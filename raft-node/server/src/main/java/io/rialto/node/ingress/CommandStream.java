@@ -115,13 +115,14 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
         refuse.accept(malformed);
         continue;
       }
+      String jar = adapter.jarInForce();
       Refusal fault = adapter.fault(command.getCommand());
       Waiting admitted =
           fault == null
               ? gate.admit(identity, command, replyTo, arrivedNanos, refuse)
               : gate.turnAway(identity, command, fault, replyTo, refuse);
       if (admitted != null) {
-        accepted.add(admitted);
+        accepted.add(admitted.checkedBy(jar, command.getCommand()));
       }
     }
     if (!accepted.isEmpty()) {

@@ -160,17 +160,18 @@ public final class Ingress implements AutoCloseable {
    * Brings the rows of all nodes into the newest form, at one log index. Any thread.
    *
    * @param term in which this node found that nobody is joining
+   * @param acceptedDigest of a jar that may have an incompatible schema; empty for none
    * @return completes with that index, or with 0 if they have that form; fails with {@link
    *     RefusedException} if this node does not lead in that term, or if another one could not
-   *     follow
+   *     follow, or if this node's jar is incompatible
    */
-  public CompletableFuture<Long> upgradeRows(long term) {
+  public CompletableFuture<Long> upgradeRows(long term, String acceptedDigest) {
     // A candidate may not have applied the latest members, and could win before its check ends.
     Optional<Refusal> refusal = peers.leaders().unlessLeading();
     if (refusal.isPresent()) {
       return CompletableFuture.failedFuture(new RefusedException(refusal.get()));
     }
-    return peers.checkUpgrade().thenCompose(checked -> sequencer.upgradeRows(term));
+    return peers.checkUpgrade(acceptedDigest).thenCompose(checked -> sequencer.upgradeRows(term));
   }
 
   public MachineAdapter adapter() {

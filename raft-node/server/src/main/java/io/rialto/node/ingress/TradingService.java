@@ -164,6 +164,7 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
   @Override
   public Waiting admit(Identity identity, ExecuteRequest request, Consumer<Reply> out) {
     Refusal malformed = Operations.fault(request);
+    String jar = adapter.jarInForce();
     Refusal fault = malformed == null ? adapter.fault(request.getCommand()) : malformed;
     String warning = fault == null ? adapter.warning(request.getCommand(), identity) : "";
     ReplyTo replyTo =
@@ -173,9 +174,11 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
       replyTo.refused(malformed);
       return null;
     }
-    return fault == null
-        ? gate.admit(identity, request, replyTo)
-        : gate.turnAway(identity, request, fault, replyTo);
+    Waiting admitted =
+        fault == null
+            ? gate.admit(identity, request, replyTo)
+            : gate.turnAway(identity, request, fault, replyTo);
+    return admitted == null ? null : admitted.checkedBy(jar, request.getCommand());
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.store.StoreException;
+import io.rialto.proto.shape.JarDigests;
 import io.rialto.proto.trading.MachineCall;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -35,8 +36,6 @@ import java.util.function.Consumer;
 import java.util.jar.Attributes;
 import java.util.jar.JarInputStream;
 import java.util.jar.Manifest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A custom state machine, as a program was configured with it. The configured code runs only on
@@ -44,12 +43,11 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class Plugged implements HostedMachine {
-  private static final Logger LOG = LoggerFactory.getLogger(Plugged.class);
-
   private final Rules configured;
   private final Optional<Code> code;
   private final RuleWatch watch;
   private final Takeovers takeovers;
+  private final String acceptedInTakeover;
   private final Map<String, Rules> loaded = new ConcurrentHashMap<>();
   private volatile Rules inForce;
   private volatile Witnessed witnessed = new Witnessed("", 0);
@@ -66,14 +64,20 @@ public final class Plugged implements HostedMachine {
   }
 
   public Plugged(Service service, RuleWatch watch) {
-    this(new Rules(service), Optional.empty(), watch, new Takeovers());
+    this(new Rules(service), Optional.empty(), watch, new Takeovers(), "");
   }
 
-  private Plugged(Rules configured, Optional<Code> code, RuleWatch watch, Takeovers takeovers) {
+  private Plugged(
+      Rules configured,
+      Optional<Code> code,
+      RuleWatch watch,
+      Takeovers takeovers,
+      String acceptedInTakeover) {
     this.configured = configured;
     this.code = code;
     this.watch = watch;
     this.takeovers = takeovers;
+    this.acceptedInTakeover = acceptedInTakeover;
     this.inForce = configured;
   }
 
@@ -92,12 +96,18 @@ public final class Plugged implements HostedMachine {
   }
 
   private static Plugged of(Rules rules, Code jar) {
-    return new Plugged(rules, Optional.of(jar), new RuleWatch(System::nanoTime), new Takeovers());
+    return new Plugged(
+        rules, Optional.of(jar), new RuleWatch(System::nanoTime), new Takeovers(), "");
   }
 
   @Override
   public Plugged with(Takeovers known) {
-    return new Plugged(configured, code, watch, known);
+    return new Plugged(configured, code, watch, known, acceptedInTakeover);
+  }
+
+  /** The same, whose jar may take over with an incompatible schema if it has this digest. */
+  public Plugged acceptingIncompatible(String digest) {
+    return new Plugged(configured, code, watch, takeovers, digest);
   }
 
   /** The configured jar's. */
@@ -188,6 +198,50 @@ public final class Plugged implements HostedMachine {
   }
 
   @Override
+  public Optional<String> whyIncompatible(String accepted) {
+    String stored = jarInForce();
+    return code.filter(jar -> !jar.digest().equals(stored))
+        .filter(jar -> !JarDigests.names(accepted, jar.digest()))
+        .flatMap(
+            jar ->
+                schemaFault(stored, jar)
+                    .map(
+                        fault ->
+                            "the schema of jar %s %s. To use it anyway, give --accept-incompatible %s"
+                                .formatted(jar, fault, Code.abbreviated(jar.digest()))));
+  }
+
+  private Optional<String> schemaFault(String stored, Code jar) {
+    if (stored.isEmpty()) {
+      return Optional.of("could not be compared: the cluster stores no jar");
+    }
+    try {
+      List<String> changes = SchemaChanges.between(inForce.schema(), Rules.schemaOf(jar));
+      // The text travels in a gRPC header, which has no room for all of them.
+      return changes.stream()
+          .findFirst()
+          .map(
+              first ->
+                  "is incompatible with the one in force (%s%s)"
+                      .formatted(first, changes.size() > 1 ? ", and more" : ""));
+    } catch (IllegalArgumentException unusable) {
+      return Optional.of("could not be compared: " + unusable.getMessage());
+    }
+  }
+
+  @Override
+  public Optional<String> whyNoTakeover() {
+    // Without a stored jar, the halting entry brings the first one, and there are no rows of
+    // another.
+    return jarInForce().isEmpty() ? Optional.empty() : whyIncompatible(acceptedInTakeover);
+  }
+
+  @Override
+  public String jarInForce() {
+    return witnessed.digest();
+  }
+
+  @Override
   public boolean hasClassPath() {
     byte[] bytes = code.map(Code::bytes).orElse(new byte[0]);
     try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(bytes), false)) {
@@ -247,6 +301,11 @@ public final class Plugged implements HostedMachine {
         .flatMap(stored -> code.map(jar -> SchemaChanges.between(stored, jar)));
   }
 
+  /** The code that is in force in a view. */
+  public Rules rulesIn(StateReader view) {
+    return rulesOf(StoredCode.digestIn(view), view);
+  }
+
   private Rules rulesOf(String digest, StateReader rows) {
     return digest.isEmpty()
         ? configured
@@ -266,11 +325,7 @@ public final class Plugged implements HostedMachine {
 
   @Override
   public Entry takenOver(Entry entry) {
-    Code jar = code.orElseThrow();
-    // Nobody can be asked here, and a refusal would leave the cluster halted.
-    SchemaChanges.between(inForce.schema(), Rules.schemaOf(jar))
-        .forEach(change -> LOG.warn("jar {} changes the schema incompatibly: {}", jar, change));
-    return takenOver(entry, jar);
+    return takenOver(entry, code.orElseThrow());
   }
 
   /**
@@ -297,7 +352,7 @@ public final class Plugged implements HostedMachine {
   /** The same; {@code awaited} is told what the query waits for, unless the rule rejects it. */
   public Answer query(
       MachineCall call, Context asked, StateReader view, Optional<Consumer<List<String>>> awaited) {
-    Rules rules = rulesOf(StoredCode.digestIn(view), view);
+    Rules rules = rulesIn(view);
     rules.requireSize(call);
     Contract.Method method = rules.contract().query(call.getType());
     Message query = method.parseRequest(call.getBody());

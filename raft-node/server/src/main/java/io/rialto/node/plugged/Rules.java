@@ -22,7 +22,8 @@ import java.util.Optional;
  *
  * @param methods the contract's, which makes a new list each time
  */
-public record Rules(Service service, Contract contract, List<Contract.Method> methods) {
+public record Rules(
+    Service service, Contract contract, List<Contract.Method> methods, CallSchemaCheck calls) {
 
   /** Throws {@link IllegalArgumentException} if the service's API cannot be carried. */
   Rules(Service service) {
@@ -30,7 +31,7 @@ public record Rules(Service service, Contract contract, List<Contract.Method> me
   }
 
   private Rules(Service service, Contract contract) {
-    this(service, contract, contract.methods());
+    this(service, contract, contract.methods(), new CallSchemaCheck(contract));
     long retentionMillis = requestRetentionMillis();
     if (retentionMillis < ChassisLimits.REQUEST_LIFE_MILLIS
         || retentionMillis > ChassisLimits.REQUEST_RETENTION_MILLIS_MAX) {

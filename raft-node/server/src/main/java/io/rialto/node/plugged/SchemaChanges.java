@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Finds the changes of a schema after which stored rows or earlier clients may be misread. Types
  * are paired by full name, so nesting, imports and recursion need no special care. Names count as
  * well as numbers: the HTTP API uses them, and a renamed field looks like a reused number. The
- * result is advice to an operator, and never decides anything in the replicated state.
+ * result decides whether a jar may come into force, but never anything while an entry is applied.
  */
 public final class SchemaChanges {
   private final List<String> found = new ArrayList<>();

@@ -158,6 +158,8 @@ final class EntryAssembly implements InputContext {
       Refusal refusal = Refusal.untimely(head.sentMillis(), logTime);
       endInputWait(lane);
       surroundings.sendBack(lanes.takeToSendBack(lane), refusal, refusal);
+    } else if (isForAnotherJar(head)) {
+      sendBack(lane, Refusal.overloaded("the jar has changed since the command was checked"));
     } else if (missing != null && lane.noInput != null) {
       lane.noInput.accept(entry);
       moveHead(lane, entry, entryNumber);
@@ -172,6 +174,13 @@ final class EntryAssembly implements InputContext {
     } else {
       fetchWithinTier(lane, missing, logTime);
     }
+  }
+
+  /** Its retry is checked against the new jar. No entry is filled while a jar is in flight. */
+  private boolean isForAnotherJar(Waiting operation) {
+    return !operation.checkedJar().isEmpty()
+        && !operation.isLookup()
+        && !operation.checkedJar().equals(machine.blueprint().jarInForce());
   }
 
   private void moveHead(Lane lane, EntryBuilder entry, long entryNumber) {

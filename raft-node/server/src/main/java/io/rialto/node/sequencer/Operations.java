@@ -194,9 +194,12 @@ public final class Operations {
 
   private static Command checked(Command command) {
     Command normal = CommandShape.normalise(command);
-    return isKnown(normal.getUnknownFields())
+    return isKnown(normal.getUnknownFields()) && normal.getSchemaFingerprint().isEmpty()
         ? normal
-        : normal.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+        : normal.toBuilder()
+            .clearSchemaFingerprint()
+            .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+            .build();
   }
 
   /** Fields that this version does not know would bloat the log unchecked. */

@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.shape.FormatRefusal;
+import io.rialto.proto.shape.SchemaFingerprint;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
@@ -41,6 +42,19 @@ public record Refusal(
 
   public static Refusal invalid(String fault) {
     return new Refusal(ResultCode.INVALID_ARGUMENT, fault, 0, null);
+  }
+
+  /** The caller and the jar in force would read this field or value differently. */
+  public static Refusal incompatibleSchema(String field) {
+    return new Refusal(
+        ResultCode.INVALID_ARGUMENT,
+        "the call was encoded for another schema than that of the jar in force: "
+            + field
+            + " has another number, name or type there",
+        0,
+        null,
+        0,
+        SchemaFingerprint.REASON);
   }
 
   /** Points to the leader, which is null if none is known. */

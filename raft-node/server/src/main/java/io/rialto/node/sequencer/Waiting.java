@@ -20,6 +20,7 @@ import java.util.Objects;
  * @param sentMillis when its client says it sent it; 0 if it does not
  * @param fault if not null, it never gets into the log, and is refused with this after a barrier
  * @param deadline when it is sent back if it still waits for input; null for never
+ * @param checkedJar the digest of the jar that its schema fingerprint fits; empty if it had none
  */
 public record Waiting(
     LoggedOperation operation,
@@ -32,7 +33,8 @@ public record Waiting(
     long arrivedNanos,
     long sentMillis,
     Refusal fault,
-    InputDeadline deadline) {
+    InputDeadline deadline,
+    String checkedJar) {
 
   /** An operation received at a time ({@link System#nanoTime}). */
   static Waiting of(
@@ -51,7 +53,8 @@ public record Waiting(
         arrivedNanos,
         0,
         null,
-        null);
+        null,
+        "");
   }
 
   Waiting sentAt(long millis) {
@@ -66,7 +69,8 @@ public record Waiting(
         arrivedNanos,
         millis,
         fault,
-        deadline);
+        deadline,
+        checkedJar);
   }
 
   Waiting withFault(Refusal found) {
@@ -81,7 +85,8 @@ public record Waiting(
         arrivedNanos,
         sentMillis,
         found,
-        deadline);
+        deadline,
+        checkedJar);
   }
 
   Waiting until(InputDeadline limit) {
@@ -96,7 +101,32 @@ public record Waiting(
         arrivedNanos,
         sentMillis,
         fault,
-        limit);
+        limit,
+        checkedJar);
+  }
+
+  /**
+   * Notes that a command may enter the log only while the jar that has checked it is in force.
+   *
+   * @param sent the command as it arrived
+   * @param jar what was in force before the check began
+   */
+  public Waiting checkedBy(String jar, Command sent) {
+    return sent.getSchemaFingerprint().isEmpty()
+        ? this
+        : new Waiting(
+            operation,
+            command,
+            laneName,
+            isLookup,
+            bytes,
+            attempt,
+            replyTo,
+            arrivedNanos,
+            sentMillis,
+            fault,
+            deadline,
+            jar);
   }
 
   /** The same in its caller's lane: it only asks for a recorded reply. */
@@ -116,7 +146,8 @@ public record Waiting(
         arrivedNanos,
         sentMillis,
         fault,
-        deadline);
+        deadline,
+        checkedJar);
   }
 
   /** Two operations that have arrived separately differ, whatever they hold. */

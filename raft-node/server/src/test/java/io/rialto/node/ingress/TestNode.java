@@ -182,7 +182,12 @@ public final class TestNode implements AutoCloseable {
   }
 
   public CompletableFuture<Long> upgrade() {
-    return ingress.upgradeRows(machine.leadership().term());
+    return upgrade("");
+  }
+
+  /** The same, accepting an incompatible schema in the jar with this digest. */
+  public CompletableFuture<Long> upgrade(String acceptedDigest) {
+    return ingress.upgradeRows(machine.leadership().term(), acceptedDigest);
   }
 
   public TradingGrpc.TradingBlockingStub calls() {

@@ -1,5 +1,8 @@
 package io.rialto.node.plugged;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import io.rialto.machine.Context;
@@ -57,6 +60,22 @@ public abstract class Edition implements Service {
     @Override
     public int version() {
       return 2;
+    }
+  }
+
+  /** Declares the fields of a note under each other's numbers. */
+  public static final class Renumbered extends Edition {
+    @Override
+    public ServiceDescriptor contract() {
+      FileDescriptorProto.Builder file = BoardProto.getDescriptor().toProto().toBuilder();
+      file.getMessageTypeBuilder(0).getFieldBuilder(0).setNumber(2);
+      file.getMessageTypeBuilder(0).getFieldBuilder(1).setNumber(1);
+      try {
+        return FileDescriptor.buildFrom(file.build(), new FileDescriptor[0])
+            .findServiceByName("Board");
+      } catch (DescriptorValidationException e) {
+        throw new AssertionError(e);
+      }
     }
   }
 

@@ -139,6 +139,15 @@ final class ClusterUpVerb extends ClusterSubcommand {
 
   @Mixin private MachineChoice machine;
 
+  @Option(
+      names = "--accept-incompatible",
+      paramLabel = "DIGEST",
+      converter = JarDigestText.class,
+      description =
+          "Let the jar with this SHA-256 take over at a halting entry although its schema is"
+              + " incompatible with the one in force.")
+  private String acceptedDigest;
+
   @Mixin private RelocationChoice relocation;
 
   @Option(
@@ -240,6 +249,9 @@ final class ClusterUpVerb extends ClusterSubcommand {
   private List<String> nodeOptions() {
     List<String> options = new ArrayList<>();
     options.add("--symbols=" + (symbols == null ? SymbolRules.EXCHANGE : symbols).word());
+    if (acceptedDigest != null) {
+      options.add("--accept-incompatible=" + acceptedDigest);
+    }
     if (recoverAccess != null) {
       options.add("--recover-access=" + recoverAccess.toAbsolutePath());
     }

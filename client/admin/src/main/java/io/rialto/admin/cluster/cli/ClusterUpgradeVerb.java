@@ -3,10 +3,9 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.admin.cluster.SchemaComparison;
-import io.rialto.client.cli.Terminal;
 import io.rialto.proto.cluster.UpgradeRowsReply;
+import io.rialto.proto.shape.JarDigests;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Upgrades all nodes to the newest storage format, online and at one log index.",
       "For a custom state machine, also activates the jar that all nodes were started with."
-          + " If its schema is incompatible with the one in force, or cannot be compared, asks at a"
-          + " terminal, and otherwise warns and goes on.",
+          + " If its schema is incompatible with the one in force, or cannot be compared, changes"
+          + " nothing unless --accept-incompatible names that jar.",
       "Run it as the last step of a rolling upgrade, when all nodes run the new"
           + " version. The nodes cannot be downgraded afterwards."
     },
@@ -50,28 +50,41 @@ final class ClusterUpgradeVerb extends ClusterSubcommand {
   private boolean json;
 
   @Option(
+      names = "--accept-incompatible",
+      paramLabel = "DIGEST",
+      converter = JarDigestText.class,
+      description =
+          "Activate the jar with this SHA-256 (its first 12 digits or more) even if its schema is"
+              + " incompatible or cannot be compared.")
+  private String acceptedDigest;
+
+  @Option(
       names = "--require-compatible",
-      description = "Change nothing if the new jar's schema is incompatible or cannot be compared.")
+      negatable = true,
+      defaultValue = "true",
+      fallbackValue = "true",
+      description =
+          "Refuse a jar whose schema is incompatible or cannot be compared (the default). The"
+              + " negation needs --accept-incompatible.")
   private boolean requiresCompatible;
 
-  @Option(names = "--yes", description = "Do not ask at a terminal: warn and go on.")
-  private boolean yes;
+  @Option(names = "--yes", description = "Has no effect, and accepts no incompatible jar.")
+  boolean yes;
 
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
+    if (!requiresCompatible && acceptedDigest == null) {
+      throw new ParameterException(
+          spec.commandLine(), "--no-require-compatible needs --accept-incompatible DIGEST");
+    }
     try (NodeOrders orders = orders(error)) {
       SchemaComparison schema = orders.compareSchemas();
-      if (!schema.isCompatible() && !accepts(schema, error, Terminal.isConversation(), System.in)) {
-        error.println("cluster upgrade: nothing was changed");
-        if (!schema.changes().isEmpty()) {
-          error.println(
-              "Put the previous jar back: subcommands and gateways read their schema from that file, and would read and write wrong fields.");
-        }
+      if (!schema.isCompatible() && !accepts(schema, error)) {
         return ExitCodes.FAILED;
       }
-      UpgradeRowsReply upgraded = orders.upgradeRows(schema.digest());
+      UpgradeRowsReply upgraded = orders.upgradeRows(schema.digest(), accepted());
       out.println(json ? json(upgraded, schema) : text(upgraded));
       out.flush();
       warning(upgraded).ifPresent(error::println);
@@ -83,23 +96,31 @@ final class ClusterUpgradeVerb extends ClusterSubcommand {
   }
 
   /** Says what is wrong with the new schema, and returns whether to go on. */
-  boolean accepts(
-      SchemaComparison schema, PrintWriter error, boolean isConversation, InputStream answers) {
+  boolean accepts(SchemaComparison schema, PrintWriter error) {
     error.printf(
         Locale.ROOT,
-        "cluster upgrade: %sthe schema of jar %.12s %s%n",
-        requiresCompatible ? "" : "warning: ",
+        "cluster upgrade: the schema of jar %.12s %s%n",
         schema.digest(),
         schema
             .whyUnknown()
             .map(why -> "could not be compared: " + why)
             .orElse("is incompatible with the one in force:"));
     schema.changes().forEach(change -> error.println("  " + change));
-    error.println(
-        "Stored rows and earlier clients may be misread (docs/operating/state-machines.md).");
+    boolean isAccepted = JarDigests.names(accepted(), schema.digest());
+    if (!isAccepted) {
+      error.printf(
+          Locale.ROOT,
+          "Nothing was changed, because the jar could misread stored rows. If it converts them, or"
+              + " none is affected, add --accept-incompatible %.12s"
+              + " (docs/operating/state-machines.md).%n",
+          schema.digest());
+    }
     error.flush();
-    return !requiresCompatible
-        && (yes || !isConversation || Terminal.agrees("Upgrade anyway?", error, answers));
+    return isAccepted;
+  }
+
+  private String accepted() {
+    return acceptedDigest == null ? "" : acceptedDigest;
   }
 
   private NodeOrders orders(PrintWriter error) throws IOException, InterruptedException {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.admin.cluster.SchemaComparison;
 import io.rialto.proto.cluster.UpgradeRowsReply;
-import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,31 +25,36 @@ class ClusterUpgradeVerbTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', false, '', true, false",
-    "'', true, y, true, true",
-    "'', true, n, false, true",
-    "'', true, '', false, true",
-    "--yes, true, '', true, false",
-    "--require-compatible, false, '', false, false",
-    "--require-compatible --yes, true, y, false, false"
+    "'', false",
+    "--yes, false",
+    "--require-compatible, false",
+    "--accept-incompatible 0123456789ac, false",
+    "--accept-incompatible 0123456789AB, true",
+    "--no-require-compatible --accept-incompatible 0123456789abcdef, true"
   })
-  void aDoubtfulSchemaIsAskedAboutWarnedOfOrRefused(
-      String options, boolean isTerminal, String typed, boolean goesOn, boolean asks) {
+  void aDoubtfulSchemaIsRefusedUnlessItsJarIsNamed(String options, boolean goesOn) {
     ClusterUpgradeVerb verb = new ClusterUpgradeVerb();
     new CommandLine(verb).parseArgs(options.isEmpty() ? new String[0] : options.split(" ", -1));
     for (SchemaComparison schema :
         List.of(
-            new SchemaComparison("abc", List.of("the cause"), Optional.empty()),
-            new SchemaComparison("abc", List.of(), Optional.of("the cause")))) {
+            new SchemaComparison("0123456789abcdef", List.of("the cause"), Optional.empty()),
+            new SchemaComparison("0123456789abcdef", List.of(), Optional.of("the cause")))) {
       StringWriter error = new StringWriter();
-      var answers = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
 
       assertThat(schema.isCompatible()).isFalse();
-      assertThat(verb.accepts(schema, new PrintWriter(error), isTerminal, answers))
-          .isEqualTo(goesOn);
+      assertThat(verb.accepts(schema, new PrintWriter(error))).isEqualTo(goesOn);
       assertThat(error.toString()).contains("the cause");
-      assertThat(error.toString().contains("[y/N]")).isEqualTo(asks);
+      assertThat(error.toString().contains("--accept-incompatible 0123456789ab "))
+          .isEqualTo(!goesOn);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--no-require-compatible", "--accept-incompatible=0123", "--accept-incompatible="})
+  void onlyADigestLiftsTheCheck(String option) {
+    CommandLine line = new CommandLine(new ClusterUpgradeVerb());
+
+    assertThat(line.setErr(new PrintWriter(new StringWriter())).execute(option)).isEqualTo(2);
   }
 
   private static UpgradeRowsReply reply(int format) {

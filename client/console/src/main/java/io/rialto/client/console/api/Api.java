@@ -3,8 +3,6 @@ package io.rialto.client.console.api;
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.CsvExport;
 import io.rialto.client.cli.HoldingsCsv;
-import io.rialto.client.cli.MachineJson;
-import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.TradesCsv;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -19,7 +17,6 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.client.sdk.ReadPreference;
-import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.LogOutRequest;
@@ -27,12 +24,10 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,7 +68,8 @@ public final class Api implements AutoCloseable {
 
   private final AccessCalls access;
   private final TokenOwners owners;
-  private final Contract machine;
+  private final ServedSchemas schemas;
+  private final MethodOperations methods;
   private final PageBudget budget = new PageBudget(ConsoleLimits.API_PAGED_ITEMS_MAX);
   private final Map<CommandResult.Kind, Long> answered = new ConcurrentHashMap<>();
   private final LongAdder rateLimited = new LongAdder();
@@ -89,22 +85,16 @@ public final class Api implements AutoCloseable {
    */
   private final ExecutorService largeBodies = Executors.newSingleThreadExecutor(Api::daemon);
 
-  /**
-   * @param machine of a custom state machine, whose methods are served instead of trading's typed
-   *     calls
-   */
-  public Api(
-      ClientOptions nodes, ReadPreference reads, AccessCalls access, Optional<Contract> machine) {
+  public Api(ClientOptions nodes, ReadPreference reads, AccessCalls access, ServedSchemas schemas) {
     ClientOptions options = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
     this.cluster = GatewayClient.connect(options, reads);
     this.streams = new EventStreams(GatewayClient.connect(options, reads));
     this.reading = GatewayClient.connectForReads(options, reads, ReplyMemory.OF_PROCESS);
     this.access = access;
     this.owners = new TokenOwners(cluster);
-    this.machine = machine.orElseGet(MachineVerbs::tradingCalls);
-    this.commands =
-        new CommandOperations(
-            cluster, reading, this.machine, MachineJson.of(this.machine), new SummaryCommands());
+    this.schemas = schemas;
+    this.commands = new CommandOperations(cluster, reading, new SummaryCommands());
+    this.methods = new MethodOperations(commands, cluster, reading, schemas);
   }
 
   static Thread daemon(Runnable task) {
@@ -132,7 +122,7 @@ public final class Api implements AutoCloseable {
             V1 + "commands",
             route(HttpMethod.POST, commands::trade),
             V1 + "methods/*",
-            route(HttpMethod.POST, request -> commands.call(request, waits)),
+            route(HttpMethod.POST, request -> methods.call(request, waits)),
             V1 + "summary",
             route(HttpMethod.GET, commands::summary),
             V1 + "history",
@@ -258,8 +248,8 @@ public final class Api implements AutoCloseable {
   /** The typed calls for the console's own page, whose token is in a cookie. */
   public PageCalls.Call pageCall() {
     return question -> {
-      boolean isRead = commands.isQuery(question.text("method"));
-      return commands
+      boolean isRead = methods.isQuery(question.text("method"));
+      return methods
           .callOfPage(question)
           .thenApply(answer -> new PageCalls.Answer(answer.body(), null, 0, isRead));
     };
@@ -285,9 +275,9 @@ public final class Api implements AutoCloseable {
     return rateLimited.sum();
   }
 
-  private Request.Handler specification() throws IOException {
-    byte[] text = OpenApi.of(machine).getBytes(StandardCharsets.UTF_8);
+  private Request.Handler specification() {
     return (request, response, callback) -> {
+      byte[] text = schemas.specification();
       response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/yaml");
       response.write(true, ByteBuffer.wrap(text), callback);
       return true;
@@ -349,7 +339,7 @@ public final class Api implements AutoCloseable {
   private boolean isRead(Request request) {
     return HttpMethod.GET.is(request.getMethod())
         || (Request.getPathInContext(request).startsWith(V1 + "methods/")
-            && commands.isQuery(CommandOperations.methodName(request)));
+            && methods.isQuery(MethodOperations.methodName(request)));
   }
 
   private void note(JsonAnswer answer, Request request) {

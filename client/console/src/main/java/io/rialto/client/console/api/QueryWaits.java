@@ -1,9 +1,9 @@
 package io.rialto.client.console.api;
 
-import com.google.protobuf.Message;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.ClientProbe;
 import io.rialto.client.sdk.GatewayClient;
+import io.rialto.client.sdk.TypedQuery;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import java.time.Duration;
@@ -28,7 +28,7 @@ record QueryWaits(GatewayClient client, BooleanSupplier isDraining) {
   }
 
   CompletableFuture<QueryReply> query(
-      Request http, Message query, Consistency consistency, Duration wait) {
+      Request http, TypedQuery query, Consistency consistency, Duration wait) {
     // The silence is not the client's. A stalled write still times out.
     http.addIdleTimeoutListener(timeout -> false);
     return client

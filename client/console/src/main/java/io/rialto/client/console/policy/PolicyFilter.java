@@ -12,6 +12,7 @@ import io.rialto.machine.plugin.Contract;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
@@ -37,12 +38,12 @@ public final class PolicyFilter extends Handler.Abstract {
   private final Credentials credentials;
   private final ServerWebSocketContainer sockets;
   private final Refusals refusals;
-  private final Optional<Contract> custom;
+  private final Supplier<Optional<Contract>> custom;
   private final ConcurrencyLimiter limiter = new ConcurrencyLimiter();
 
   public PolicyFilter(
       Router router, Credentials credentials, ServerWebSocketContainer sockets, Refusals refusals) {
-    this(router, credentials, sockets, refusals, Optional.empty());
+    this(router, credentials, sockets, refusals, Optional::empty);
   }
 
   /** The methods of a custom state machine may wait, and at API level 2 have large bodies. */
@@ -51,7 +52,7 @@ public final class PolicyFilter extends Handler.Abstract {
       Credentials credentials,
       ServerWebSocketContainer sockets,
       Refusals refusals,
-      Optional<Contract> custom) {
+      Supplier<Optional<Contract>> custom) {
     this.custom = custom;
     this.router = router;
     this.credentials = credentials;
@@ -72,14 +73,16 @@ public final class PolicyFilter extends Handler.Abstract {
       refusals.add(Reason.NO_ROUTE);
       return Router.notFound(response, callback);
     }
-    if (custom.isEmpty() || !Route.matches(Route.METHODS, path)) {
+    Optional<Contract> machine =
+        Route.matches(Route.METHODS, path) ? custom.get() : Optional.empty();
+    if (machine.isEmpty()) {
       return admit(route, route, request, response, callback);
     }
     boolean waits = !Query.text(request, "wait").isEmpty();
     Route small = waits ? Route.API_WAIT : route;
     Route large = waits ? Route.API_LARGE_WAIT : Route.API_LARGE;
     return admit(
-        small, custom.get().takesLargeRequests() ? large : small, request, response, callback);
+        small, machine.get().takesLargeRequests() ? large : small, request, response, callback);
   }
 
   /**

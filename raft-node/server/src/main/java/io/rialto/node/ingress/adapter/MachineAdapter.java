@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.adapter;
 
+import com.google.protobuf.ByteString;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
@@ -15,6 +16,7 @@ import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
 import io.rialto.proto.cluster.CompareSchemasReply;
+import io.rialto.proto.cluster.GetSchemaReply;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.trading.Command;
@@ -54,6 +56,21 @@ public interface MachineAdapter {
 
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
+
+  /** Why a query's schema fingerprint does not fit the code of a view; null if it does. */
+  default Refusal schemaFault(ByteString fingerprint, StateView view) {
+    return null;
+  }
+
+  /** The digest of the jar that {@link #fault(Command)} checks against from now on, or empty. */
+  default String jarInForce() {
+    return "";
+  }
+
+  /** That of the jar in force in a view; empty for a built-in state machine. */
+  default Optional<GetSchemaReply> schema(StateView view) {
+    return Optional.empty();
+  }
 
   /** What the state machine keeps in the heap without a bound of its own. */
   default List<HeapShare<Command>> heapShares() {

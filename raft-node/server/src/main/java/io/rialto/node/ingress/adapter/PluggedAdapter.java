@@ -1,9 +1,11 @@
 package io.rialto.node.ingress.adapter;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.ContractFiles;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
@@ -17,6 +19,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.CallText;
 import io.rialto.node.plugged.Plugged;
@@ -32,6 +35,7 @@ import io.rialto.node.sequencer.MeasuredCap;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.cluster.CompareSchemasReply;
+import io.rialto.proto.cluster.GetSchemaReply;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.MachineCalls;
@@ -90,6 +94,10 @@ public final class PluggedAdapter implements MachineAdapter {
     }
     MachineCall call = command.getCall();
     Rules rules = plugged.inForce();
+    Refusal conflict = schemaFault(command.getSchemaFingerprint(), rules);
+    if (conflict != null) {
+      return conflict;
+    }
     int since;
     try {
       Message request = rules.parseCommand(call);
@@ -111,6 +119,34 @@ public final class PluggedAdapter implements MachineAdapter {
         ? Refusal.overloaded(
             call.getType() + " needs state machine version " + since + ": ./rialto cluster upgrade")
         : signatureFault(call);
+  }
+
+  @Override
+  public Refusal schemaFault(ByteString fingerprint, StateView view) {
+    return fingerprint.isEmpty() ? null : schemaFault(fingerprint, plugged.rulesIn(view));
+  }
+
+  private static Refusal schemaFault(ByteString fingerprint, Rules rules) {
+    return rules.calls().conflict(fingerprint).map(Refusal::incompatibleSchema).orElse(null);
+  }
+
+  @Override
+  public String jarInForce() {
+    return plugged.jarInForce();
+  }
+
+  @Override
+  public Optional<GetSchemaReply> schema(StateView view) {
+    Contract contract = plugged.rulesIn(view).contract();
+    String stored = StoredCode.digestIn(view);
+    return Optional.of(
+        GetSchemaReply.newBuilder()
+            .setDigest(stored.isEmpty() ? plugged.code().map(Code::digest).orElse("") : stored)
+            .setName(contract.name())
+            .addAllFiles(ContractFiles.of(contract))
+            .setTakesLargeRequests(contract.takesLargeRequests())
+            .setFirstLogIndex(StoredCode.firstIndexIn(view).orElse(0))
+            .build());
   }
 
   @Override

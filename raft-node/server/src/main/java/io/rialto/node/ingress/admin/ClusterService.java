@@ -44,6 +44,8 @@ import io.rialto.proto.cluster.BackupTakenRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.CompareSchemasRequest;
+import io.rialto.proto.cluster.GetSchemaReply;
+import io.rialto.proto.cluster.GetSchemaRequest;
 import io.rialto.proto.cluster.MoveMemberReply;
 import io.rialto.proto.cluster.MoveMemberRequest;
 import io.rialto.proto.cluster.NodeStatus;
@@ -233,6 +235,25 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   }
 
   @Override
+  public void getSchema(GetSchemaRequest request, StreamObserver<GetSchemaReply> replies) {
+    CompletableFuture.supplyAsync(this::schema)
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null && reply.isEmpty()) {
+                fail(replies, Status.FAILED_PRECONDITION, "the state machine is trading", null);
+              } else {
+                answer(replies, failure == null ? reply.get() : null, failure);
+              }
+            });
+  }
+
+  private Optional<GetSchemaReply> schema() {
+    try (StateView view = node.machine().view()) {
+      return ingress.adapter().schema(view);
+    }
+  }
+
+  @Override
   public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
     String meant = request.getConfiguredDigest();
     if (!meant.isEmpty()
@@ -245,7 +266,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       return;
     }
     node.members()
-        .withoutNewcomers(ingress::upgradeRows)
+        .withoutNewcomers(term -> ingress.upgradeRows(term, request.getAcceptIncompatibleDigest()))
         .whenComplete(
             (index, failure) -> {
               if (failure == null) {

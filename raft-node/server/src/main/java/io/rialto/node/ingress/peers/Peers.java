@@ -38,15 +38,21 @@ public record Peers(
   }
 
   /** Fails with {@link RefusedException} unless every node could follow an upgrade. */
-  public CompletableFuture<Void> checkUpgrade() {
+  public CompletableFuture<Void> checkUpgrade(String acceptedDigest) {
     // The last answer arrives on a connection's thread, which must not load the user's jar.
-    return new UpgradeCheck(this).objections().thenComposeAsync(this::refuseIfAny);
+    return new UpgradeCheck(this)
+        .objections()
+        .thenComposeAsync(found -> refuseIfAny(found, acceptedDigest));
   }
 
-  private CompletableFuture<Void> refuseIfAny(List<String> objections) {
+  private CompletableFuture<Void> refuseIfAny(List<String> objections, String acceptedDigest) {
     List<String> lacking = new ArrayList<>(objections);
     Standing state = machine.standing();
     machine.blueprint().whyUnfitFor(state.machine(), Chassis.NEWEST_FORM).ifPresent(lacking::add);
+    // Version 0: the cluster's first jar is still on its way, and no rule has written rows.
+    if (lacking.isEmpty() && state.machine().version() > 0) {
+      machine.blueprint().whyIncompatible(acceptedDigest).ifPresent(lacking::add);
+    }
     return lacking.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : CompletableFuture.failedFuture(

@@ -101,6 +101,7 @@ final class PolicyTable {
     row(ArchiveGrpc.getSetRetentionMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getReportArchiveMethod(), NODE, LOCAL, SMALL, 1_024);
     row(ClusterGrpc.getStatusMethod(), ANYONE, LOCAL, SMALL, 4_096, 256);
+    row(ClusterGrpc.getGetSchemaMethod(), ANYONE, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getTransferLeadershipMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getTakeSnapshotMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getScrubMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

@@ -26,6 +26,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SchemaFingerprint;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.MachineCall;
@@ -90,6 +91,7 @@ final class Queries {
             now -> {
               Reads.require(
                   MachineCalls.check(call, ShapeLimits.LARGE_CALL_BYTES_MAX)
+                      .or(() -> SchemaFingerprint.check(request.getSchemaFingerprint()))
                       .map(Refusal::invalid)
                       .orElse(null));
               Reads.require(
@@ -188,6 +190,8 @@ final class Queries {
         boolean isStrict = request.getConsistency() == Consistency.STRICT;
         // A dispute may have begun during the wait.
         Reads.require(isStrict ? machine.dispute().map(Refusal::disputed).orElse(null) : null);
+        // In each run, since the jar may change while a query waits.
+        Reads.require(adapter.schemaFault(request.getSchemaFingerprint(), view));
         AskedQuery query =
             new AskedQuery(request.getCall(), asker, view, isStrict, archive, prefetched);
         List<String> awaited = new ArrayList<>();

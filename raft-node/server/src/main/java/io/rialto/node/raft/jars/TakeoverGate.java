@@ -73,6 +73,8 @@ public final class TakeoverGate {
   private volatile String waits;
   private boolean hasAsked;
   private boolean isTakingOver;
+  private long comparedIndex;
+  private Optional<String> incompatibility = Optional.empty();
 
   /**
    * Opens a node's records.
@@ -247,6 +249,9 @@ public final class TakeoverGate {
     }
     Optional<String> unfit =
         machine.whyUnfitFor(state.machine(), Math.max(state.rowForm(), entry.rowForm()));
+    if (unfit.isEmpty() && !configured.digest().equals(inForce)) {
+      unfit = incompatibility(index);
+    }
     waitingIndex = unfit.isEmpty() ? index : 0;
     Map<Member, JarReport> reports = ask(new LinkedHashSet<>(membership.others()));
     if (!learn(reports)) {
@@ -283,6 +288,15 @@ public final class TakeoverGate {
         || waitFor(
             "jar %s takes over at entry %d once every member waits there with it: %s"
                 .formatted(configured, index, String.join("; ", missing)));
+  }
+
+  /** Compares once for an entry, since that loads the jar. */
+  private Optional<String> incompatibility(long index) {
+    if (comparedIndex != index) {
+      incompatibility = machine.whyNoTakeover();
+      comparedIndex = index;
+    }
+    return incompatibility;
   }
 
   private boolean waitFor(String reason) {
