@@ -26,7 +26,6 @@ import io.rialto.node.repair.Restart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +41,7 @@ final class Admission {
   private final Bootstrap bootstrap;
   private final MovedStart moved;
   private final boolean isMoving;
-  private final boolean hasNewAddress;
+  private final RunningMark running;
   private final IdChange ids;
   private final JoinRequester voter;
   private final ReplicaRequester replica;
@@ -67,7 +66,7 @@ final class Admission {
     moved = new MovedStart(membership, options.join(), transport);
     resources.register(moved::close);
     boolean isAsked = options.moveTo(membership.nodeId()).isPresent();
-    hasNewAddress = MovedStart.hasNewAddress(membership, isAsked);
+    running = new RunningMark(path, membership.self());
     isMoving =
         !kind.waitsForOthers()
             && !membership.isReadReplica()
@@ -126,6 +125,10 @@ final class Admission {
     if (isMoving && !awaitMove()) {
       return false;
     }
+    // A new address in --members is no move to a node that has never moved.
+    if (!isMoving && StoredReplica.hasOnlyVoter(group(), membership.nodeId())) {
+      running.requireCleanStopIfMoved();
+    }
     if (isIdOfAMovedMember()) {
       LOG.warn("{}", ids.after(TakenId.knownTo("the cluster", membership.nodeId())));
       return false;
@@ -141,13 +144,15 @@ final class Admission {
 
   /** Asks the voters of the stored configuration, or of the options if there is none. */
   private boolean awaitMove() throws IOException, InterruptedException, ForeignDirectoryException {
-    Path group = StoredReplica.group(path, membership.clusterId());
+    Path group = group();
     List<Member> stored = StoredReplica.otherVoters(group, membership);
     boolean isSole = stored.isEmpty() && StoredReplica.hasOnlyVoter(group, membership.nodeId());
     List<Member> others = stored.isEmpty() && !isSole ? membership.others() : stored;
-    Optional<RunningMark> arrived =
-        hasNewAddress ? Optional.of(new RunningMark(path)) : Optional.empty();
-    return moved.await(others, isSole, raft.storage().voteFloor()::raise, arrived);
+    return moved.await(others, isSole, raft.storage().voteFloor()::raise, running);
+  }
+
+  private Path group() {
+    return StoredReplica.group(path, membership.clusterId());
   }
 
   /** A node that was never admitted has not moved, so another one has joined under its id. */

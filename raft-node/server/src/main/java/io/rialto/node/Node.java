@@ -117,7 +117,7 @@ public final class Node implements AutoCloseable {
     if (isFirstStart) {
       floor.riskDataLossWithout(options.riskDataLossWithout());
     }
-    running = new RunningMark(directory.path());
+    running = new RunningMark(directory.path(), membership.self());
     admission = new Admission(kind, raft, directory, options, restart, resources);
 
     status =

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that get new addresses and keep their data. */
 @Tag("extended")
@@ -223,14 +225,21 @@ class MemberMovesTest {
     assertThat(cluster.halts).isEmpty();
   }
 
-  @Test
-  void aSingleNodeDoesNotMoveWithACopyOfItsRunningSelfUntilTheMarkIsDeleted() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"--move-to", "--members"})
+  void aSingleNodeDoesNotMoveWithACopyOfItsRunningSelfUntilTheMarkIsDeleted(String option)
+      throws IOException {
     found("n1");
     Path mark = cluster.directoryOf("n1").resolve("RUNNING");
     Path copied = Files.copy(mark, work.resolve("copied"));
     cluster.stop("n1");
     Files.move(copied, mark);
-    cluster.moveTo("n1");
+    if (option.equals("--move-to")) {
+      cluster.moveTo("n1");
+    } else {
+      cluster.close();
+      cluster = new NodeCluster(work, "n1");
+    }
 
     for (int attempt = 0; attempt < 2; attempt++) {
       assertThatThrownBy(() -> cluster.start("n1"))

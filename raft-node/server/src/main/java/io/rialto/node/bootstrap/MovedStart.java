@@ -75,7 +75,7 @@ public final class MovedStart implements AutoCloseable {
   }
 
   /** Whether the directory last took part elsewhere; {@code isAsked} as for {@link #isDue}. */
-  public static boolean hasNewAddress(Membership membership, boolean isAsked) {
+  private static boolean hasNewAddress(Membership membership, boolean isAsked) {
     Member self = membership.self();
     return membership.moves().home().map(home -> !home.raft().equals(self.raft())).orElse(isAsked);
   }
@@ -97,12 +97,10 @@ public final class MovedStart implements AutoCloseable {
    *
    * @param others the other voters, as the directory has them
    * @param isSole whether the directory has this node as the only voter
-   * @param arrived the directory's mark, if it has come here from another address
    * @return false if the node is stopped before
    * @throws ForeignDirectoryException if it has nobody to ask, and may be a running node's copy
    */
-  public boolean await(
-      List<Member> others, boolean isSole, FloorStore floors, Optional<RunningMark> arrived)
+  public boolean await(List<Member> others, boolean isSole, FloorStore floors, RunningMark running)
       throws InterruptedException, IOException, ForeignDirectoryException {
     this.isSole = isSole;
     others.forEach(this::meet);
@@ -122,8 +120,8 @@ public final class MovedStart implements AutoCloseable {
     if (isClosed) {
       return false;
     }
-    if (asked.isEmpty() && arrived.isPresent()) {
-      arrived.get().requireCleanStop(self.id());
+    if (asked.isEmpty()) {
+      running.requireCleanStopIfMoved();
     }
     moves.settle(self);
     isWaiting = false;

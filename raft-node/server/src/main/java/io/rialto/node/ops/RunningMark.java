@@ -3,25 +3,30 @@ package io.rialto.node.ops;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
- * An empty file that exists from before a node acknowledges anything until it has stopped cleanly.
- * So every copy of a running node's directory has it, and so has the directory of a crashed one.
+ * A file with the node's Raft address. It exists from before a node acknowledges anything until it
+ * has stopped cleanly. So every copy of a running node's directory has it, and so has the directory
+ * of a crashed one.
  */
 public final class RunningMark {
   private final Path file;
+  private final Member self;
   private volatile boolean isOwn;
 
-  public RunningMark(Path dataDirectory) {
+  public RunningMark(Path dataDirectory, Member self) {
     file = DataFile.RUNNING.in(dataDirectory);
+    this.self = self;
   }
 
   /** Comes before Ratis starts. */
   public void set() throws IOException {
-    if (Files.notExists(file)) {
-      DurableFiles.write(file, "");
+    if (Files.notExists(file) || isFromElsewhere()) {
+      DurableFiles.write(file, content());
     }
     isOwn = true;
   }
@@ -34,15 +39,24 @@ public final class RunningMark {
     }
   }
 
-  /** For a sole voter at a new address, which has nobody to tell it what a copy lacks. */
-  public void requireCleanStop(String nodeId) throws ForeignDirectoryException {
-    if (Files.exists(file)) {
+  private String content() {
+    return self.raft() + "\n";
+  }
+
+  private boolean isFromElsewhere() throws IOException {
+    return Files.exists(file)
+        && !Arrays.equals(Files.readAllBytes(file), content().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** For a sole voter, which has nobody to tell it what a copy lacks. */
+  public void requireCleanStopIfMoved() throws IOException, ForeignDirectoryException {
+    if (isFromElsewhere()) {
       throw new ForeignDirectoryException(
-          nodeId
+          self.id()
               + " is the only voter and has a new address, but this data directory was not stopped"
               + " cleanly. If it was copied while the node ran, it lacks the commands since then:"
-              + " stop that node with SIGTERM, and copy its directory again. If the node crashed,"
-              + " and has not run since this directory was taken from it, delete "
+              + " stop that node with SIGTERM, and copy its directory into an empty one. If the"
+              + " node crashed, and has not run since this directory was taken from it, delete "
               + file
               + " and start again");
     }
