@@ -105,7 +105,10 @@ final class NodeCalls {
         .thenApply(MoveMemberReply::getLogIndex);
   }
 
-  /** The request names the leader's log index, so that it is refused after a later change. */
+  /**
+   * The request names the leader's commit index, which counts configuration entries too, so that it
+   * is refused after a later change.
+   */
   private <Q, R> CompletableFuture<R> changeMembers(
       String leader, MethodDescriptor<Q, R> method, LongFunction<Q> request) {
     Channels.address(leader);
@@ -118,8 +121,7 @@ final class NodeCalls {
     Runnable ended = wires.accepted()::ended;
     Consumer<NodeStatus> change =
         seen ->
-            start(
-                leader, method, request.apply(seen.getAppliedLogIndex()), deadline, future, ended);
+            start(leader, method, request.apply(seen.getCommitLogIndex()), deadline, future, ended);
     wires
         .loop()
         .execute(

@@ -40,6 +40,9 @@ import picocli.CommandLine;
 
 /** Subcommands on a cluster whose processes are elsewhere: two scripted nodes. */
 class EndpointsTest {
+  /** The last entry. It does not advance the applied index, and a removal must have seen it. */
+  private static final long CONFIGURATION_LOG_INDEX = 6;
+
   private final Map<String, Server> nodes = new ConcurrentSkipListMap<>();
   private final List<String> snapshots = new CopyOnWriteArrayList<>();
   private final List<String> removers = new CopyOnWriteArrayList<>();
@@ -294,6 +297,7 @@ class EndpointsTest {
               .setClusterLife(7)
               .setAdvertised(advertised(id))
               .setAppliedLogIndex(5)
+              .setCommitLogIndex(CONFIGURATION_LOG_INDEX)
               .setHashAt(ByteString.copyFrom(new byte[32]))
               .setNodeId(id)
               .setRole(id.equals(leader) ? Role.LEADER : Role.FOLLOWER)
@@ -334,7 +338,9 @@ class EndpointsTest {
     @Override
     public void removeMember(
         RemoveMemberRequest request, StreamObserver<RemoveMemberReply> replies) {
-      removers.add(id);
+      if (request.getSeenLogIndex() >= CONFIGURATION_LOG_INDEX) {
+        removers.add(id);
+      }
       replies.onError(
           Status.FAILED_PRECONDITION.withDescription("none could fail").asRuntimeException());
     }
