@@ -20,7 +20,7 @@ record ChangeDesk(Rows rows, RequestTable requests, AccessRules access) {
     byte[] row = requests.recorded(owner, id);
     if (row != null) {
       RecordedChange recorded = RecordedChange.decode(row);
-      return recorded.digest() == change.digest()
+      return recorded.digest() == digestOf(change)
           ? new Result(recorded.reply(), true, null)
           : first(reused(change.requestId()), moment);
     }
@@ -30,10 +30,22 @@ record ChangeDesk(Rows rows, RequestTable requests, AccessRules access) {
     }
     Result result = first(access.apply(change.order(), actor, moment), moment);
     if (noRoom.isEmpty()) {
-      RecordedChange record = new RecordedChange(change.digest(), result.reply());
+      RecordedChange record = new RecordedChange(digestOf(change), result.reply());
       requests.record(owner, id, "", moment, place, record.encode());
     }
     return result;
+  }
+
+  /**
+   * The logged digest leaves passwords out. Attempts of one password change have seen the same
+   * version of the user, and a later change under that id has seen a newer one.
+   */
+  private static long digestOf(Operation.RequestChange change) {
+    return switch (change.order()) {
+      case Operation.SetPassword order -> change.digest() + order.version();
+      case Operation.UseCard order -> change.digest() + order.change().version();
+      default -> change.digest();
+    };
   }
 
   /** Who logs in or sets a password has no login yet, but has proven to be that user. */

@@ -61,7 +61,14 @@ class LateChangesTest {
 
   /** They change nothing. */
   private static final Set<String> READS =
-      Set.of("WhoAmI", "ListKeys", "ListInvitations", "ListStudents", "Status", "CompareSchemas");
+      Set.of(
+          "WhoAmI",
+          "ListKeys",
+          "ListInvitations",
+          "ListStudents",
+          "Status",
+          "CompareSchemas",
+          "GetSchema");
 
   /** No later call reverses what they do, or they do it to one node and not to the state. */
   private static final Set<String> UNDO_NOTHING =
@@ -290,7 +297,7 @@ class LateChangesTest {
     password(other, Callers.PASSWORD).send(node.channel, "back");
 
     assertThat(password(Callers.PASSWORD, other).send(node.channel, "there").getCode())
-        .isEqualTo(ResultCode.OK);
+        .isEqualTo(ResultCode.SEQUENCE_REUSED);
     assertThat(callers.token("root")).isNotEmpty();
     assertThat(
             logged()
