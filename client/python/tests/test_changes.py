@@ -29,6 +29,15 @@ def test_a_lost_token_is_replaced_under_a_new_id(start_node: StartNode, connect:
     assert node.tokens == ["Bearer rialto_2"]
 
 
+def test_a_change_whose_secret_cannot_be_replaced_is_not_said_to_have_done_nothing(
+    start_node: StartNode, connect: Connect
+) -> None:
+    node = start_node()
+    node.log_ins.extend(access_pb2.LogInReply(code=code) for code in ("SECRET_LOST", *["UNAVAILABLE"] * 100))
+    with pytest.raises(UnknownCallOutcomeError):
+        connect(node, deadline_seconds=1).access.log_in("alice", "long enough")
+
+
 def test_an_unknown_outcome_names_the_id_for_its_repeat(start_node: StartNode, connect: Connect) -> None:
     node = start_node()
     access = connect(node).access

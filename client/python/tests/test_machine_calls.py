@@ -29,6 +29,7 @@ from test_other_schemas import compile_all
 from rialto import Client, Consistency, RejectedError, ResultCode, RetryError, UnknownCallOutcomeError, _limits
 from rialto._contract import trading_pb2 as trading
 from rialto._fingerprint import fingerprint
+from rialto._contract.cluster_pb2 import NodeStatus
 from rialto._request_ids import Report, RequestRetention
 from rialto._unknown_requests import RetryWindow, UnknownRequests
 from rialto.replies import CallReply
@@ -167,6 +168,16 @@ def test_an_upgrade_that_is_reported_too_late_opens_no_window() -> None:
     window = RetryWindow(retention)
     retention.report = Report(30 * 86_400, time.monotonic(), time.time() + _limits.CALL_RETRY_SECONDS_MAX + 1)
     assert window.seconds_left() <= _limits.CALL_RETRY_SECONDS_MAX
+
+
+def test_a_longer_retention_counts_from_its_report() -> None:
+    retention = RequestRetention()
+    retention.report = Report(3600, 0, 0)
+    retention.heard([NodeStatus(request_id_retention_millis=600_000)])
+    assert retention.report == Report(600, 0, 0)
+    before = time.time()
+    retention.heard([NodeStatus(request_id_retention_millis=3_600_000)])
+    assert retention.report.since_wall >= before
 
 
 def test_a_drawn_id_follows_the_clusters_clock_until_it_may_have_been_applied(

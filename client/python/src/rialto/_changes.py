@@ -30,9 +30,10 @@ class Changes:
         can replace a lost secret."""
         if request_id is not None and not _ID.fullmatch(request_id):
             raise ValueError("a request id has 1 to 64 printable ASCII characters, and no blank at either end")
+        is_lost = False
         while True:
             sent_id = request_id or str(uuid.uuid4())
-            ending = calls.call(self._under(method, sent_id), lambda: request, deadline)
+            ending = calls.call(self._under(method, sent_id), lambda: request, deadline, is_uncertain=is_lost)
             is_lost = ending.reply is not None and method.coded(ending.reply).code == ResultCode.SECRET_LOST
             if not (is_lost and method.replaces_secret and request_id is None):
                 return ending, sent_id

@@ -35,7 +35,7 @@ def text_of(request_id: str | DatedId) -> str:
 
 @dataclass(frozen=True)
 class Report:
-    """A retention, with the times on both clocks since which there has been one without a break."""
+    """A retention, with the times on both clocks since which it has neither grown nor been absent."""
 
     seconds: float
     since: float
@@ -51,7 +51,9 @@ class RequestRetention:
     def heard(self, statuses: Collection[NodeStatus]) -> None:
         """A node that starts reports none; a ready one may have been restored."""
         reported = [each.request_id_retention_millis / 1000 for each in statuses if each.request_id_retention_millis]
-        if reported:
-            self.report = replace(self.report or Report(0, time.monotonic(), time.time()), seconds=min(reported))
+        if reported and self.report and min(reported) <= self.report.seconds:
+            self.report = replace(self.report, seconds=min(reported))
+        elif reported:
+            self.report = Report(min(reported), time.monotonic(), time.time())
         elif any(each.ready for each in statuses):
             self.report = None

@@ -25,7 +25,7 @@ class RetryWindow:
         return max(0.0, self._seconds() - self._age_at(time.monotonic(), time.time()))
 
     def _seconds(self) -> float:
-        """An upgrade that is reported too late may have come after the id was forgotten."""
+        """A longer retention that is reported too late may have come after the id was forgotten."""
         report = self._retention.report if self._retention else None
         if report and self._age_at(report.since, report.since_wall) < _limits.CALL_RETRY_SECONDS_MAX:
             return 0.9 * report.seconds
@@ -64,4 +64,8 @@ class UnknownRequests:
 
 
 def _key(request_id: str, command: trading.Command) -> tuple[str, bytes]:
-    return request_id, hashlib.sha256(command.SerializeToString()).digest()
+    """The cluster takes a command with another fingerprint for the same one."""
+    logged = trading.Command()
+    logged.CopyFrom(command)
+    logged.ClearField("schema_fingerprint")
+    return request_id, hashlib.sha256(logged.SerializeToString()).digest()

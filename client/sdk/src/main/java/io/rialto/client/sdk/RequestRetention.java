@@ -7,7 +7,7 @@ import io.rialto.proto.cluster.NodeStatus;
  * thread may read it.
  */
 final class RequestRetention {
-  /** With the times, on both clocks, since which there has been one without a break. */
+  /** With the times, on both clocks, since which it has neither grown nor been absent. */
   record Report(long retentionMillis, long sinceNanos, long sinceWallMillis) {
     /** Nine tenths, which leaves room for delays and for clocks that run differently. */
     long retryMillisMax() {
@@ -39,7 +39,7 @@ final class RequestRetention {
     Report known = report;
     if (millis > 0) {
       report =
-          known == null
+          known == null || millis > known.retentionMillis()
               ? new Report(millis, local.clock().nanoTime(), local.wallMillis())
               : new Report(millis, known.sinceNanos(), known.sinceWallMillis());
     } else if (status.getReady()) {

@@ -26,7 +26,7 @@ record RetryWindow(Wires wires, long openedNanos, long openedWallMillis, long se
     return Math.max(0, lengthMillis() - Math.max(ageMillis, aheadMillis));
   }
 
-  /** An upgrade that is reported too late may have come after the id was forgotten. */
+  /** A longer retention that is reported too late may have come after the id was forgotten. */
   private long lengthMillis() {
     RequestRetention.Report report = wires.requestRetention().report();
     boolean lasts =

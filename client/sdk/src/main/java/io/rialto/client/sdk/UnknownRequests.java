@@ -19,7 +19,12 @@ final class UnknownRequests {
   /** Null unless the same command ended as unknown under the same id. */
   synchronized RetryWindow windowOf(ExecuteRequest request) {
     Unknown known = byId.get(request.getRequestId());
-    return known != null && known.command().equals(request.getCommand()) ? known.window() : null;
+    return known != null && known.command().equals(asLogged(request)) ? known.window() : null;
+  }
+
+  /** The cluster takes a command with another fingerprint for the same one. */
+  private static Command asLogged(ExecuteRequest request) {
+    return request.getCommand().toBuilder().clearSchemaFingerprint().build();
   }
 
   /** Empty for an id that did not end as unknown. */
@@ -32,7 +37,7 @@ final class UnknownRequests {
     if (request.getRequestId().isEmpty()) {
       return;
     }
-    byId.put(request.getRequestId(), new Unknown(request.getCommand(), window));
+    byId.put(request.getRequestId(), new Unknown(asLogged(request), window));
     if (byId.size() > ClientLimits.UNKNOWN_REQUESTS_MAX) {
       byId.remove(byId.keySet().iterator().next());
     }

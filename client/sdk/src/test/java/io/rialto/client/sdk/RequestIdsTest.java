@@ -68,6 +68,16 @@ class RequestIdsTest {
   }
 
   @Test
+  void aLongerRetentionReopensNoWindow() {
+    report(Duration.ofMinutes(10), true);
+    endAsUnknown();
+    time.suspend(Duration.ofMinutes(15));
+    report(Duration.ofDays(30), true);
+
+    assertThat(send("payment-77").attempts()).isZero();
+  }
+
+  @Test
   void theStopFollowsTheReportedRetention() {
     report(Duration.ofDays(30), true);
     endAsUnknown();

@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.rialto.proto.trading.ExecuteRequest;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,9 @@ class UnknownRequestsTest {
 
       unknown.remember(request, window);
 
-      assertThat(unknown.windowOf(request)).isSameAs(id.isEmpty() ? null : window);
+      ExecuteRequest.Builder repeat = request.toBuilder();
+      repeat.getCommandBuilder().setSchemaFingerprint(ByteString.copyFromUtf8("reloaded"));
+      assertThat(unknown.windowOf(repeat.build())).isSameAs(id.isEmpty() ? null : window);
     } finally {
       wires.shutDown();
     }
