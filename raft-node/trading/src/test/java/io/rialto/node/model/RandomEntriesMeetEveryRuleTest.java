@@ -40,7 +40,9 @@ class RandomEntriesMeetEveryRuleTest {
 
   @Test
   void everyCommandSucceedsAndEveryOutcomeAndFiringHappens() {
-    for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.RULE_FAILED))) {
+    // RequestIdsAgreeWithTheNaiveModelTest meets the unknown outcome of an id that is too old.
+    for (Outcome outcome :
+        EnumSet.complementOf(EnumSet.of(Outcome.RULE_FAILED, Outcome.UNKNOWN_OUTCOME))) {
       assertThat(met).containsKey(outcome.name());
     }
     for (CommandKind kind : CommandKind.values()) {
