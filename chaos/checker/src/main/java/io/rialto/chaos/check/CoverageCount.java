@@ -101,7 +101,7 @@ final class CoverageCount {
       }
     }
     names.add(MethodCount.WAITS);
-    return names;
+    return List.copyOf(names);
   }
 
   private static MethodCount countOf(Contract.Method method) {

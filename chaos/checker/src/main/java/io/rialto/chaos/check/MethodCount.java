@@ -90,7 +90,7 @@ final class MethodCount {
           }
         });
     waitGap().ifPresent(text -> gaps.add(new Gap(name + "." + WAITS, text)));
-    return gaps;
+    return List.copyOf(gaps);
   }
 
   private Optional<String> waitGap() {

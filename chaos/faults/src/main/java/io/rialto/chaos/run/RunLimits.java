@@ -150,7 +150,7 @@ public final class RunLimits {
   static final Duration SETTLE_MAX = Duration.ofSeconds(60);
 
   /** How long trading's load may go on to close a gap: several rounds of a contest, all late. */
-  static final Duration TRADING_OVERTIME_MAX = Duration.ofSeconds(180);
+  static final Duration TRADING_OVERTIME_MAX = Duration.ofMinutes(3);
 
   /** The same for a custom model, which may never close it. */
   static final Duration MODEL_OVERTIME_MAX = Duration.ofSeconds(30);

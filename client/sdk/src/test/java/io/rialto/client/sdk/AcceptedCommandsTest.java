@@ -94,7 +94,7 @@ class AcceptedCommandsTest {
   private static Thread untilItWaits(Runnable close) {
     Thread closer = Thread.ofPlatform().start(close);
     while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     assertThat(closer.isAlive()).as("close() waits").isTrue();
     return closer;
@@ -163,7 +163,7 @@ class AcceptedCommandsTest {
     var unused = first.thenRun(sender.close()).thenRun(() -> closed.complete(null));
     clock.advance(DEADLINE.dividedBy(2).plusSeconds(1));
     while (!wires.accepted().isClosing()) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     recover();
     closed.join();

@@ -68,7 +68,7 @@ public record ChangeHeaders(Refusals refusals) implements ServerInterceptor {
         super.onMessage(request);
       }
 
-      /** gRPC runs a unary method's handler now. */
+      // gRPC runs a unary method's handler now.
       @Override
       public void onHalfClose() {
         ChangeAttempt attempt =
