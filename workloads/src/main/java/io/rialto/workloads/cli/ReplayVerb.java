@@ -198,8 +198,10 @@ final class ReplayVerb implements Callable<Integer> {
   }
 
   private static String refusalOf(MalformedLine line) {
-    return "malformed %s%nnothing was sent: correct the line, or skip it with --no-strict"
-        .formatted(line);
+    return String.format(
+        Locale.ROOT,
+        "malformed %s%nnothing was sent: correct the line, or skip it with --no-strict",
+        line);
   }
 
   /**

@@ -82,11 +82,12 @@ final class LogSearch {
         .findFirst()
         .map(
             first ->
-                "%s of %s commands were rejected before they reached the log, the first with %s"
-                    .formatted(
-                        count(unlogged.size()),
-                        count(commands.size()),
-                        first.result().reply().getCode()));
+                String.format(
+                    Locale.ROOT,
+                    "%,d of %,d commands were rejected before they reached the log, the first with %s",
+                    unlogged.size(),
+                    commands.size(),
+                    first.result().reply().getCode()));
   }
 
   /** A node can reject a command without the log, but it cannot apply one. */
