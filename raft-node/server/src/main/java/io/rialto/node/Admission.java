@@ -181,7 +181,7 @@ final class Admission {
     // The member that was asked first may have missed the join of a voter at this address, and
     // have offered that voter's id. The voter's real directory would lack what this one stores.
     if (membership.isNewcomer() && isFirstJoin()) {
-      StartChecks.refuseIfAtAMembersAddress(path, membership.self(), voters);
+      JoinAddressCheck.refuseIfAtAMembersAddress(path, membership.self(), voters);
     }
     raft.storage().voteFloor().set(floor);
   }

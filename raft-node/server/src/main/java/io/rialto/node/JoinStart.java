@@ -53,7 +53,7 @@ final class JoinStart {
     }
     if (before.isEmpty()) {
       JoinRecord told = ask(() -> question.ask(before, Optional.empty(), Optional.empty()));
-      StartChecks.refuseIfAtAMembersAddress(directory, told);
+      JoinAddressCheck.refuseIfAtAMembersAddress(directory, told);
       return Optional.of(told);
     }
     return mark.isChangeable() ? Optional.of(reconsider(before.get())) : before;

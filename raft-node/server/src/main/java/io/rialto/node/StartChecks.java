@@ -1,6 +1,5 @@
 package io.rialto.node;
 
-import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.offline.JarAdoption;
@@ -23,7 +22,6 @@ import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,31 +150,6 @@ final class StartChecks {
       }
     }
     cluster.open(group, found.orElse(Incarnation.UNKNOWN));
-  }
-
-  /** The likely cause is a member that starts without its volume. */
-  static void refuseIfAtAMembersAddress(Path directory, JoinRecord told)
-      throws IOException, ForeignDirectoryException {
-    if (Identity.in(directory).isEmpty()) {
-      refuseIfAtAMembersAddress(directory, told.self(), told.members());
-    }
-  }
-
-  /** Compares addresses by name, and by what the name resolves to. Blocks. */
-  static void refuseIfAtAMembersAddress(Path directory, Member self, List<Member> members)
-      throws ForeignDirectoryException {
-    InetSocketAddress own = new InetSocketAddress(self.raft().host(), self.raft().port());
-    Optional<Member> member =
-        members.stream()
-            .filter(other -> other.raft().port() == own.getPort())
-            .filter(other -> own.equals(new InetSocketAddress(other.raft().host(), own.getPort())))
-            .findFirst();
-    if (member.isPresent()) {
-      String id = member.get().id();
-      throw new ForeignDirectoryException(
-          "%s holds no node, but %s is the Raft address of the member %s. If this is %s, check --data and that its disk is mounted. If its data is lost, rebuild it (docs/operating/runbook.md), or join with another --address, on an empty directory"
-              .formatted(directory, self.raft(), id, id));
-    }
   }
 
   static void requireProtected(Membership membership, NodeOptions options) {

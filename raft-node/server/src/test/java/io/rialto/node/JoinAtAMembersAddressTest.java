@@ -33,7 +33,7 @@ class JoinAtAMembersAddressTest {
 
   private void check(String address) throws Exception {
     Member self = Member.parseAll("n4=" + address).get(0);
-    StartChecks.refuseIfAtAMembersAddress(
+    JoinAddressCheck.refuseIfAtAMembersAddress(
         directory, new JoinRecord("c", self, MEMBERS, List.of(), List.of(), false));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.metrics.Metrics;
+import io.rialto.metrics.PagePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +43,7 @@ class HealthServerTest {
 
   @Test
   void halfSentRequestsKeepNobodyWaitingHoweverManyThereAre() throws IOException {
-    for (int i = 0; i <= Limits.HEALTH_CONNECTIONS_MAX; i++) {
+    for (int i = 0; i <= PagePort.CONNECTIONS_MAX; i++) {
       send(HALF);
     }
 
@@ -59,7 +60,7 @@ class HealthServerTest {
     assertThat(isCutOff(late)).isTrue();
 
     assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-        .isGreaterThan(Duration.ofMillis(Limits.HEALTH_CALL_MILLIS_MAX / 2));
+        .isGreaterThan(Duration.ofMillis(PagePort.CALL_MILLIS_MAX / 2));
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Sequencer;
@@ -23,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Connects the parts that hash passwords, verify credentials and manage users. */
 public final class AccessControl implements AutoCloseable {
+  /** How often a node that is to let root in checks whether it leads. */
+  private static final int RECOVERY_CHECK_MILLIS = 500;
+
   private final PasswordThread passwordThread = new PasswordThread();
   private final Hashing hashing = new CallScopedHashing(passwordThread);
   private final LogInCounts logIns = new LogInCounts();
@@ -96,8 +98,7 @@ public final class AccessControl implements AutoCloseable {
   public void start(ScheduledExecutorService timer) {
     recovery.ifPresent(
         look ->
-            timer.scheduleWithFixedDelay(
-                look, 0, Limits.TRIGGER_REFRESH_MILLIS, TimeUnit.MILLISECONDS));
+            timer.scheduleWithFixedDelay(look, 0, RECOVERY_CHECK_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   @Override
