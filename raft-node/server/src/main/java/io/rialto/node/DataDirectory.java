@@ -43,6 +43,7 @@ record DataDirectory(
     NodeOptions options = config.options();
     try {
       TargetFormat.warning().ifPresent(LoggerFactory.getLogger(DataDirectory.class)::warn);
+      config.application().check(options);
       QuoteSources quotes = QuoteSources.of(options);
       Transport opened = config.openTransport();
       resources.register(() -> opened.certificates().ifPresent(NodeCertificates::stopWatching));

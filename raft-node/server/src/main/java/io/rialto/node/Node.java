@@ -2,7 +2,10 @@ package io.rialto.node;
 
 import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.rialto.node.application.Application;
+import io.rialto.node.application.ApplicationOptions;
 import io.rialto.node.host.HostReader;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.BackupMarkGossip;
@@ -22,7 +25,6 @@ import io.rialto.node.raft.ratis.floor.VoteFloor;
 import io.rialto.node.repair.Restart;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.repair.Scrubber;
-import io.rialto.node.trading.TradingOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -108,8 +110,9 @@ public final class Node implements AutoCloseable {
     boolean isFirstStart = restart.purpose().isEmpty();
 
     kind = StartKind.of(membership, directory.isBlank(), repair.floor());
-    StartChecks.adoptJar(directory.path(), config.machine(), kind);
-    raft = openRaft(config, directory);
+    StartChecks.adoptJar(directory.path(), config.application().stateMachine(), kind);
+    Application application = config.application().with(Takeovers.in(directory.path()));
+    raft = openRaft(config, application, directory);
     VoteFloor floor = raft.storage().voteFloor();
     if (kind instanceof StartKind.Rebuilding rebuilding) {
       floor.raise(rebuilding.floor());
@@ -130,7 +133,7 @@ public final class Node implements AutoCloseable {
             this::waitsFor,
             this::currentHealth,
             new HostReader(directory.path()));
-    ingress = openIngress(options, directory, isFirstStart);
+    ingress = openIngress(options, application, directory, isFirstStart);
     status.serves(ingress);
     backupMarks = new BackupMarkGossip(raft.backups(), ingress.peers(), membership.clusterId());
     resources.register(backupMarks::close);
@@ -148,14 +151,15 @@ public final class Node implements AutoCloseable {
     health = new HealthReporter(raft, ingress, directory, this::currentHealth);
   }
 
-  private RaftNode openRaft(NodeConfig config, DataDirectory directory) throws IOException {
+  private RaftNode openRaft(NodeConfig config, Application application, DataDirectory directory)
+      throws IOException {
     RaftNode opened =
         new RaftNode(
             directory.path(),
             membership,
             config.raftSettings(directory.transport()),
             config.storeOptions(),
-            config.machine(),
+            application.stateMachine(),
             this::restartOrHalt,
             config.hooks().received(),
             config.hooks().raftPort());
@@ -163,7 +167,8 @@ public final class Node implements AutoCloseable {
     return opened;
   }
 
-  private Ingress openIngress(NodeOptions options, DataDirectory directory, boolean isFirstStart) {
+  private Ingress openIngress(
+      NodeOptions options, Application application, DataDirectory directory, boolean isFirstStart) {
     QuoteSources quotes = directory.quotes();
     MembershipService members =
         new MembershipService(
@@ -171,11 +176,12 @@ public final class Node implements AutoCloseable {
     resources.register(members::close);
     IngressOptions serving =
         directory.ingressOptions(isFirstStart ? options.recoveryPassword() : Optional.empty());
-    TradingOptions trading = new TradingOptions(quotes.proxies(), quotes.keys(), options.symbols());
+    ApplicationOptions passedOn =
+        new ApplicationOptions(quotes.proxies(), quotes.keyFile(), options.symbols());
     Ingress opened =
         new Ingress(
             raft.machine(),
-            Adapters.of(raft.machine(), serving, trading),
+            application.open(raft.machine(), serving, passedOn),
             serving,
             raft.leader()::stepDown,
             this::restartOrHalt,

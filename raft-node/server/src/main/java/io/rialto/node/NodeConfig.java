@@ -1,6 +1,6 @@
 package io.rialto.node;
 
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.application.Application;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftSettings;
@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /** What a node runs, and its options, which the caller has checked. */
 public record NodeConfig(
-    NodeOptions options, RepairOptions repair, HostedMachine machine, NodeHooks hooks) {
+    NodeOptions options, RepairOptions repair, Application application, NodeHooks hooks) {
   Transport openTransport() {
     try {
       return hooks.transport().apply(options.transport());

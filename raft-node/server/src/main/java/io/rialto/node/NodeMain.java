@@ -4,12 +4,11 @@ import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
 import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.application.Application;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.NodeOptions;
-import io.rialto.node.plugged.MachineOption;
-import io.rialto.node.plugged.Plugged;
+import io.rialto.node.plugged.CustomApplication;
 import io.rialto.node.raft.ratis.DeserializationFilter;
 import io.rialto.node.repair.ProcessRestart;
 import io.rialto.node.repair.RepairOptions;
@@ -173,17 +172,17 @@ public final class NodeMain implements Callable<Integer> {
     }
   }
 
-  private HostedMachine hosted() {
-    HostedMachine hosted = machine.blueprint();
-    return acceptedDigest != null && hosted instanceof Plugged custom
+  private Application application() {
+    Application chosen = machine.application();
+    return acceptedDigest != null && chosen instanceof CustomApplication custom
         ? custom.acceptingIncompatible(JarDigests.require(acceptedDigest))
-        : hosted;
+        : chosen;
   }
 
   private void serve() throws StartException, InterruptedException {
     options.check();
     repairOptions.check();
-    NodeConfig config = new NodeConfig(options, repairOptions, hosted(), NodeHooks.NONE);
+    NodeConfig config = new NodeConfig(options, repairOptions, application(), NodeHooks.NONE);
     StartChecks.memoryShortage(
             StoreOptions.machineBytes(), Runtime.getRuntime().maxMemory(), config.storeOptions())
         .ifPresent(LOG::warn);

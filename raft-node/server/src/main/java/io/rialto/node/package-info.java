@@ -22,10 +22,10 @@
  *       also for the network.
  * </ul>
  *
- * <p>Each layer reaches the state machine through an interface, so a node with a custom state
- * machine needs no class of trading: the runtime through {@code Machine}, Raft and storage through
- * {@code HostedMachine}, the sequencer through {@code ExternalInput}, {@code SettingGate} and
- * {@code EntryCap}, and the gRPC services through {@code MachineAdapter}.
+ * <p>A state machine comes as an {@code Application}, so a node with a custom one needs no class of
+ * trading. Each layer sees only its part of that: the runtime a {@code Machine}, Raft and storage a
+ * {@code HostedMachine}, the sequencer each {@code Request} with {@code ExternalInput}, {@code
+ * SettingGate} and {@code EntryCap}, and the gRPC services an {@code ApplicationAdapter}.
  *
  * <p>A command passes through the packages {@code ingress}, {@code sequencer}, {@code raft}, {@code
  * machine} and {@code store}, in that order.

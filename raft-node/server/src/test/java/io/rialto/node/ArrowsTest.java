@@ -17,7 +17,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.rialto.machine.Messages;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -28,8 +27,8 @@ import io.rialto.node.machine.rows.MergedScan;
 import io.rialto.node.machine.rows.SkippingScan;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.ops.FailStop;
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.repair.ProcessRestart;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +50,9 @@ import org.junit.jupiter.api.Test;
 
 /** Which package of the node may import which. */
 class ArrowsTest {
+  private static final String TRADING = "io.rialto.node.trading..";
+  private static final String CUSTOM = "io.rialto.node.plugged";
+
   private static JavaClasses node;
 
   @BeforeAll
@@ -103,27 +105,47 @@ class ArrowsTest {
   }
 
   @Test
-  void onlyTheStartOfAProgramChoosesTheTradingAdapter() {
+  void onlyTheStartOfAProgramChoosesAnApplication() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.rialto.node", "io.rialto.node.trading..")
-        .and(not(belongToAnyOf(MachineOption.class)))
+        .resideOutsideOfPackages(TRADING, CUSTOM)
+        .and(not(belongToAnyOf(NodeMain.class, MachineOption.class, ReplicaMachine.class)))
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("io.rialto.node.trading..")
+        .resideInAnyPackage(TRADING, CUSTOM)
         .check(node);
   }
 
   @Test
-  void aRunningNodeKnowsCustomStateMachinesThroughTheirAdapterOnly() {
+  void theApplicationsDoNotKnowEachOther() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(
-            "io.rialto.node", "io.rialto.node.plugged", "io.rialto.node.offline")
-        .and(not(belongToAnyOf(PluggedAdapter.class)))
+        .resideInAPackage(TRADING)
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("io.rialto.node.plugged")
+        .resideInAPackage(CUSTOM)
+        .check(node);
+    noClasses()
+        .that()
+        .resideInAPackage(CUSTOM)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(TRADING)
+        .check(node);
+  }
+
+  @Test
+  void raftStorageAndTheSequencerLieBelowTheApplication() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.rialto.node.raft..",
+            "io.rialto.node.store",
+            "io.rialto.node.sequencer",
+            "io.rialto.node.hosting")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.application")
         .check(node);
   }
 
@@ -169,7 +191,9 @@ class ArrowsTest {
   void whatIsPluggedInKnowsNoConnectionAndNoEngine() {
     noClasses()
         .that()
-        .resideInAPackage("io.rialto.node.plugged")
+        .resideInAPackage(CUSTOM)
+        .and()
+        .haveNameNotMatching(".*\\.(CustomApplication|PluggedAdapter|NoAccounts).*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

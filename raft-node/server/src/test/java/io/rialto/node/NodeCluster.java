@@ -256,7 +256,7 @@ public final class NodeCluster implements AutoCloseable {
     new CommandLine(node).addMixin("repair", repair).parseArgs(arguments.toArray(String[]::new));
     node.check();
     repair.check();
-    return new NodeConfig(node, repair, machine, hooks);
+    return new NodeConfig(node, repair, Applications.of(machine), hooks);
   }
 
   public String clusterId() {

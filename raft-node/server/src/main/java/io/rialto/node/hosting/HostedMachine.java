@@ -86,6 +86,11 @@ public interface HostedMachine extends Blueprint {
     return "";
   }
 
+  /** Whether its code runs only from a jar that the rows store, as one of API level 2 does. */
+  default boolean needsStoredJar() {
+    return false;
+  }
+
   /** Whether its jar's manifest names other jars, which a stored copy would not find. */
   default boolean hasClassPath() {
     return false;

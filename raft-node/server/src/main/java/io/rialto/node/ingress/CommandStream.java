@@ -3,7 +3,7 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.ingress.policy.CommandGate;
@@ -15,6 +15,7 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.Reply;
@@ -39,7 +40,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
   /** About what a reply takes in the heap beyond its serialized size. */
   private static final int REPLY_OVERHEAD_BYTES = 256;
 
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final CommandGate gate;
   private final StreamLogin logIn;
   private final ServerCallStreamObserver<ReplyBatch> out;
@@ -63,7 +64,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
    * @param onEnd called once, when the stream is over
    */
   CommandStream(
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       CommandGate gate,
       StreamLogin logIn,
       ServerCallStreamObserver<ReplyBatch> out,
@@ -115,14 +116,10 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
         refuse.accept(malformed);
         continue;
       }
-      String jar = adapter.jarInForce();
-      Refusal fault = adapter.fault(command.getCommand());
-      Waiting admitted =
-          fault == null
-              ? gate.admit(identity, command, replyTo, arrivedNanos, refuse)
-              : gate.turnAway(identity, command, fault, replyTo, refuse);
+      Verdict verdict = adapter.admit(command.getCommand(), identity);
+      Waiting admitted = gate.admit(identity, command, verdict, replyTo, arrivedNanos, refuse);
       if (admitted != null) {
-        accepted.add(admitted.checkedBy(jar, command.getCommand()));
+        accepted.add(admitted);
       }
     }
     if (!accepted.isEmpty()) {

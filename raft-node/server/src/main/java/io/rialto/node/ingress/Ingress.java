@@ -1,9 +1,9 @@
 package io.rialto.node.ingress;
 
 import io.grpc.BindableService;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveStores;
-import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.admin.ArchiveService;
 import io.rialto.node.ingress.auth.AccessControl;
 import io.rialto.node.ingress.auth.ApiKeyService;
@@ -43,7 +43,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Connects the parts behind a node's public port, and starts and stops them in order. */
 public final class Ingress implements AutoCloseable {
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final PublicPort port;
   private final Peers peers;
   private final AccessControl access;
@@ -66,7 +66,7 @@ public final class Ingress implements AutoCloseable {
    */
   public Ingress(
       ReplicatedMachine machine,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       IngressOptions options,
       Runnable stepDown,
       FailStop failStop,
@@ -134,7 +134,11 @@ public final class Ingress implements AutoCloseable {
     services.add(new ApiKeyService(machine, access.operations(), reads, readThreads));
     services.add(new ArchiveService(archive, reporter, access.operations(), scans, readThreads));
     services.add(new PeerService(machine, sequencer, leaders, options.clock(), access.hashing()));
-    port.serve(peers, access, services, trading);
+    port.serve(
+        peers,
+        access,
+        ApplicationMethods.addTo(services, adapter.methods(reads, sequencer)),
+        trading);
   }
 
   /**
@@ -174,7 +178,7 @@ public final class Ingress implements AutoCloseable {
     return peers.checkUpgrade(acceptedDigest).thenCompose(checked -> sequencer.upgradeRows(term));
   }
 
-  public MachineAdapter adapter() {
+  public ApplicationAdapter adapter() {
     return adapter;
   }
 

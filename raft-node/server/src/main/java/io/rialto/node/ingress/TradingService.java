@@ -3,9 +3,9 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveException;
-import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
@@ -27,8 +27,10 @@ import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Request;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.CommandBatch;
@@ -37,10 +39,8 @@ import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.EndSessionRequest;
 import io.rialto.proto.trading.ExecuteRequest;
-import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.OpenSessionRequest;
-import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.Reply;
@@ -48,9 +48,6 @@ import io.rialto.proto.trading.ReplyBatch;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResolveRequest;
 import io.rialto.proto.trading.ResultCode;
-import io.rialto.proto.trading.SummariesRequest;
-import io.rialto.proto.trading.SummaryReply;
-import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.TradingGrpc;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
@@ -66,12 +63,15 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The public trading service, as trading.proto has it. No method of it blocks. */
+/**
+ * The public service of trading.proto, except the methods that the application answers itself. No
+ * method of it blocks.
+ */
 final class TradingService extends TradingGrpc.TradingImplBase implements CommandIntake {
   private static final Logger LOG = LoggerFactory.getLogger(TradingService.class);
 
   private final ReplicatedMachine machine;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final CommandGate gate;
   private final Sequencer sequencer;
   private final Responder responder;
@@ -85,7 +85,7 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
 
   TradingService(
       ReplicatedMachine machine,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       CommandGate gate,
       Sequencer sequencer,
       Responder responder,
@@ -164,21 +164,20 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
   @Override
   public Waiting admit(Identity identity, ExecuteRequest request, Consumer<Reply> out) {
     Refusal malformed = Operations.fault(request);
-    String jar = adapter.jarInForce();
-    Refusal fault = malformed == null ? adapter.fault(request.getCommand()) : malformed;
-    String warning = fault == null ? adapter.warning(request.getCommand(), identity) : "";
+    if (malformed != null) {
+      out.accept(Replies.reply(malformed));
+      return null;
+    }
+    Verdict verdict = adapter.admit(request.getCommand(), identity);
+    // A warning may name other users.
+    String warning =
+        verdict instanceof Request valid && identity.user() != null && identity.isAdministrator()
+            ? valid.warning(machine)
+            : "";
     ReplyTo replyTo =
         new UnaryReply<>(
             out, result -> withWarning(adapter.reply(result), warning), Replies::reply);
-    if (malformed != null) {
-      replyTo.refused(malformed);
-      return null;
-    }
-    Waiting admitted =
-        fault == null
-            ? gate.admit(identity, request, replyTo)
-            : gate.turnAway(identity, request, fault, replyTo);
-    return admitted == null ? null : admitted.checkedBy(jar, request.getCommand());
+    return gate.admit(identity, request, verdict, replyTo);
   }
 
   @Override
@@ -214,21 +213,6 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
     } else {
       replyTo.refused(fault);
     }
-  }
-
-  @Override
-  public void summary(SummaryRequest request, StreamObserver<SummaryReply> out) {
-    reads.summary(request, (ServerCallStreamObserver<SummaryReply>) out);
-  }
-
-  @Override
-  public void summaries(SummariesRequest request, StreamObserver<SummaryReply> out) {
-    reads.summaries(request, (ServerCallStreamObserver<SummaryReply>) out);
-  }
-
-  @Override
-  public void priceHistory(PriceHistoryRequest request, StreamObserver<LatestQuote> out) {
-    reads.priceHistory(request, (ServerCallStreamObserver<LatestQuote>) out);
   }
 
   @Override

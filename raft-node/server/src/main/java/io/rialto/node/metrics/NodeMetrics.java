@@ -50,8 +50,8 @@ public final class NodeMetrics {
             .with(new DiskSpace(directory))
             .with(ingress.port().connections())
             .with(node.connections())
-            .with(new QuoteMetrics(ingress))
             .with(new SessionMetrics(node, ingress.access().logIns(), ingress.port().refusals()));
+    ingress.adapter().metrics(ingress.sequencer()).forEach(metrics::with);
     transport
         .certificates()
         .ifPresent(

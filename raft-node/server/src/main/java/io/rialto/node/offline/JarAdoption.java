@@ -2,7 +2,6 @@ package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
 import io.rialto.files.DurableFiles;
-import io.rialto.machine.ServiceV2;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
@@ -13,7 +12,6 @@ import io.rialto.node.offline.History.HaltingEntryException;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
-import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.jars.ApplyProgress;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.proto.log.HashReport;
@@ -111,9 +109,7 @@ public final class JarAdoption {
       }
       boolean wouldRun =
           tail.needsConfiguredJar || (!tail.isStored && base.index() > 0 && rows.version() > 0);
-      if (wouldRun
-          && machine instanceof Plugged plugged
-          && plugged.service() instanceof ServiceV2) {
+      if (wouldRun && machine.needsStoredJar()) {
         throw new RefusedJarException(
             "jar "
                 + jar

@@ -2,10 +2,10 @@ package io.rialto.node.offline;
 
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.MachineOption;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.proto.calls.CallsProto;
 import java.io.IOException;

@@ -242,6 +242,11 @@ public final class Plugged implements HostedMachine {
   }
 
   @Override
+  public boolean needsStoredJar() {
+    return configured.isLevel2();
+  }
+
+  @Override
   public boolean hasClassPath() {
     byte[] bytes = code.map(Code::bytes).orElse(new byte[0]);
     try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(bytes), false)) {

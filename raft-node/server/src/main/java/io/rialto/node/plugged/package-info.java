@@ -3,6 +3,8 @@
  * own, takes back what a rejected command wrote, and writes its audit log. It must know no
  * connection and no engine, and nothing that it writes may differ between two nodes.
  *
- * <p>Must not import {@code raft}, {@code sequencer} or {@code ingress}.
+ * <p>Only {@code CustomApplication} and the classes that serve clients for it, {@code
+ * PluggedAdapter} and {@code NoAccounts}, may import {@code raft}, {@code sequencer} or {@code
+ * ingress}. Only the start of a program may import this package.
  */
 package io.rialto.node.plugged;

@@ -123,19 +123,23 @@ public final class RaftNode implements AutoCloseable {
         membership,
         settings,
         storeOptions,
-        blueprint,
+        blueprint.with(Takeovers.in(directory)),
         failStop,
         received,
         RaftPort.PLAIN);
   }
 
-  /** The same with a Raft port through which tests inject faults. */
+  /**
+   * The same with a Raft port through which tests inject faults.
+   *
+   * @param hosted knows the directory's takeovers already, and is run as it is
+   */
   public RaftNode(
       Path directory,
       Membership membership,
       RaftSettings settings,
       StoreOptions storeOptions,
-      HostedMachine blueprint,
+      HostedMachine hosted,
       FailStop failStop,
       UnaryOperator<Entry> received,
       RaftPort port)
@@ -160,7 +164,6 @@ public final class RaftNode implements AutoCloseable {
             : RaftGroup.valueOf(
                 groupId, membership.members().stream().map(Configuration::peer).toList());
     self = RaftPeerId.valueOf(membership.nodeId());
-    HostedMachine hosted = blueprint.with(Takeovers.in(directory));
     gate =
         hosted.code().isPresent()
             ? Optional.of(new TakeoverGate(directory, hosted, membership, NodeClock.SYSTEM))

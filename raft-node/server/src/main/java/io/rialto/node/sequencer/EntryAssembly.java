@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.hosting.RuleTimes;
-import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.ops.Limits;
@@ -99,11 +98,10 @@ final class EntryAssembly implements InputContext {
 
   /** In a session, a new sequence waits for its predecessor, whatever its command repeats. */
   private boolean isRepeat(StateReader state, Waiting operation) {
-    return isAnswered(state, operation)
+    return operation.isAnsweredIn(state)
         || (operation.session() == 0
-            && operation.command() != null
             && !operation.isLookup()
-            && input.isRepeat(operation.command(), state));
+            && operation.request().isIdTaken(state));
   }
 
   /** This node leads. A snapshot may have skipped a rewind of log time. */
@@ -178,9 +176,8 @@ final class EntryAssembly implements InputContext {
 
   /** Its retry is checked against the new jar. No entry is filled while a jar is in flight. */
   private boolean isForAnotherJar(Waiting operation) {
-    return !operation.checkedJar().isEmpty()
-        && !operation.isLookup()
-        && !operation.checkedJar().equals(machine.blueprint().jarInForce());
+    String jar = operation.request().checkedJar();
+    return !jar.isEmpty() && !operation.isLookup() && !jar.equals(machine.blueprint().jarInForce());
   }
 
   private void moveHead(Lane lane, EntryBuilder entry, long entryNumber) {
@@ -188,7 +185,7 @@ final class EntryAssembly implements InputContext {
     Waiting head = lanes.takeForEntry(lane);
     entry.add(lane, head);
     if (head.command() != null) {
-      input.placed(head.command(), entryNumber);
+      input.placed(head.request(), entryNumber);
     }
   }
 
@@ -225,7 +222,7 @@ final class EntryAssembly implements InputContext {
     Attempt attempt = operation.attempt();
     try (StateView view = machine.briefView()) {
       return (attempt != null && before.stream().anyMatch(each -> attempt.equals(each.attempt())))
-          || isAnswered(view, operation)
+          || operation.isAnsweredIn(view)
           || input.lookAhead(key, operation, before, view, logTime);
     }
   }
@@ -233,7 +230,7 @@ final class EntryAssembly implements InputContext {
   private String missingFor(Waiting operation, long logTime) {
     return operation.command() == null || operation.isLookup()
         ? null
-        : input.missingFor(operation.command(), logTime);
+        : input.missingFor(operation.request(), logTime);
   }
 
   /** Until {@link #sendBackOverdue} may have work. */
@@ -425,20 +422,10 @@ final class EntryAssembly implements InputContext {
     return lane.inFlight > 0 || !isWorthFetching(lane.waiting.element(), logTimeAt(logTime));
   }
 
+  /** Input that cannot be had must not hide the first answer from a client that asks for it. */
   private boolean isWorthFetching(Waiting head, long logTime) {
     try (StateView view = machine.briefView()) {
-      return !isAnswered(view, head) && input.isWorthFetching(head.command(), view, logTime);
+      return !head.isAnsweredIn(view) && input.isWorthFetching(head.request(), view, logTime);
     }
-  }
-
-  /** Input that cannot be had must not hide the first answer from a client that asks for it. */
-  private static boolean isAnswered(StateReader reader, Waiting waiting) {
-    Attempt attempt = waiting.attempt();
-    if (attempt instanceof Attempt.OfSequence command) {
-      return AnswerReader.isAnswered(
-          reader, waiting.caller(), command.session(), command.sequence());
-    }
-    return attempt instanceof Attempt.OfRequest request
-        && AnswerReader.isAnswered(reader, request.requestId());
   }
 }

@@ -3,7 +3,6 @@ package io.rialto.node.sequencer;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.proto.trading.Command;
 import java.util.List;
 
 /**
@@ -20,7 +19,7 @@ public interface ExternalInput {
   default void connect(InputContext context) {}
 
   /** The key of what the command would lack in an entry at this log time; null if nothing. */
-  default String missingFor(Command command, long logTime) {
+  default String missingFor(Request request, long logTime) {
     return null;
   }
 
@@ -32,12 +31,7 @@ public interface ExternalInput {
   /**
    * False if the command would be rejected anyway. Its user's earlier commands have been applied.
    */
-  default boolean isWorthFetching(Command command, StateReader state, long logTime) {
-    return false;
-  }
-
-  /** Whether the state machine has an id of the command's own already, such as a client id. */
-  default boolean isRepeat(Command command, StateReader state) {
+  default boolean isWorthFetching(Request request, StateReader state, long logTime) {
     return false;
   }
 
@@ -82,7 +76,7 @@ public interface ExternalInput {
   }
 
   /** The command has been put into the entry of this number. */
-  default void placed(Command command, long entryNumber) {}
+  default void placed(Request request, long entryNumber) {}
 
   /** Why a command is sent back whose deadline has come while it waited for the key. */
   default Refusal notInTime(String key) {

@@ -103,7 +103,7 @@ public final class Operations {
                 + sequence);
   }
 
-  /** Whether the cluster takes a long symbol is for the {@link SymbolGate} to say. */
+  /** Whether the cluster takes a long symbol is for its {@link SettingGate} to say. */
   private static Refusal fault(Command command) {
     return CommandShape.check(command, SymbolRules.EXCHANGE, ShapeLimits.LARGE_CALL_BYTES_MAX)
         .map(Refusal::invalid)
@@ -116,15 +116,17 @@ public final class Operations {
    * @param arrivedNanos when they were received
    */
   public static Waiting sessionCommand(
-      Caller caller, SessionCommand sent, ReplyTo replyTo, long arrivedNanos) {
+      Caller caller, SessionCommand sent, Request request, ReplyTo replyTo, long arrivedNanos) {
     return Waiting.of(
         caller.operation().setSessionCommand(checked(sent)).build(),
+        request,
         new Attempt.OfSequence(sent.getSession(), sent.getSequence()),
         replyTo,
         arrivedNanos);
   }
 
-  public static Waiting requestCommand(Caller caller, ExecuteRequest sent, ReplyTo replyTo) {
+  public static Waiting requestCommand(
+      Caller caller, ExecuteRequest sent, Request request, ReplyTo replyTo) {
     RequestCommand checked =
         RequestCommand.newBuilder()
             .setRequestId(sent.getRequestId())
@@ -132,10 +134,12 @@ public final class Operations {
             .build();
     return Waiting.of(
             caller.operation().setRequestCommand(checked).build(),
+            request,
             sent.getRequestId().isEmpty()
                 ? null
                 : new Attempt.OfRequest(caller.request(sent.getRequestId())),
-            replyTo)
+            replyTo,
+            System.nanoTime())
         .sentAt(sent.getSentMillis());
   }
 
@@ -143,14 +147,16 @@ public final class Operations {
    * Asks for the recorded reply to a command, and never executes it: as its own predecessor the
    * command is answered PREDECESSOR_MISSING unless it has a reply.
    */
-  public static Waiting replyLookup(Caller caller, SessionCommand sent, ReplyTo replyTo) {
+  public static Waiting replyLookup(
+      Caller caller, SessionCommand sent, Request request, ReplyTo replyTo) {
     SessionCommand lookup = sent.toBuilder().setPredecessor(sent.getSequence()).build();
-    return sessionCommand(caller, lookup, replyTo, System.nanoTime()).asLookup();
+    return sessionCommand(caller, lookup, request, replyTo, System.nanoTime()).asLookup();
   }
 
   /** Asks for the reply to a request that is known to have one. */
-  public static Waiting replyLookup(Caller caller, ExecuteRequest sent, ReplyTo replyTo) {
-    return requestCommand(caller, sent, replyTo).asLookup();
+  public static Waiting replyLookup(
+      Caller caller, ExecuteRequest sent, Request request, ReplyTo replyTo) {
+    return requestCommand(caller, sent, request, replyTo).asLookup();
   }
 
   /**
@@ -159,7 +165,7 @@ public final class Operations {
    */
   public static Waiting invalidRequest(
       Caller caller, ExecuteRequest sent, Refusal fault, ReplyTo replyTo) {
-    return requestCommand(caller, sent, replyTo).withFault(fault);
+    return requestCommand(caller, sent, Request.NONE, replyTo).withFault(fault);
   }
 
   public static Waiting openSession(Caller caller, ReplyTo replyTo) {

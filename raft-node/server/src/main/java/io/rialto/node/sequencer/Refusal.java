@@ -23,7 +23,8 @@ public record Refusal(
     int retryAfterMillis,
     Leader leader,
     long clusterTimeMillis,
-    String reason) {
+    String reason)
+    implements Verdict {
 
   private static final String THROTTLED = Throttling.LOGIN;
 

@@ -3,9 +3,11 @@ package io.rialto.node.sequencer;
 import com.google.protobuf.Message;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.StateView;
 import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.OpenSessionReply;
@@ -83,6 +85,16 @@ public final class Replies {
         .setLogTimeMillis(read.logTimeMillis())
         .setClusterLife(clusterLife)
         .build();
+  }
+
+  /** Sets what tells the reader which state was read, by the fields' names. */
+  public static <B extends Message.Builder> B readFrom(StateView view, B reply) {
+    AppliedMark read = view.applied();
+    set(reply, "log_index", read.index());
+    set(reply, "term", read.term());
+    set(reply, "log_time_millis", read.logTimeMillis());
+    set(reply, "cluster_life", ClusterLife.idIn(view));
+    return reply;
   }
 
   /** A read's refusal, of a kind of reply, names the cluster's life. */

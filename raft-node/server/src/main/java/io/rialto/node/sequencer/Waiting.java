@@ -1,5 +1,7 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.machine.chassis.AnswerReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.shape.ShapeLimits;
@@ -20,7 +22,7 @@ import java.util.Objects;
  * @param sentMillis when its client says it sent it; 0 if it does not
  * @param fault if not null, it never gets into the log, and is refused with this after a barrier
  * @param deadline when it is sent back if it still waits for input; null for never
- * @param checkedJar the digest of the jar that its schema fingerprint fits; empty if it had none
+ * @param request the command as its state machine has parsed it; never null
  */
 public record Waiting(
     LoggedOperation operation,
@@ -34,11 +36,15 @@ public record Waiting(
     long sentMillis,
     Refusal fault,
     InputDeadline deadline,
-    String checkedJar) {
+    Request request) {
 
   /** An operation received at a time ({@link System#nanoTime}). */
   static Waiting of(
-      LoggedOperation operation, Attempt attempt, ReplyTo replyTo, long arrivedNanos) {
+      LoggedOperation operation,
+      Request request,
+      Attempt attempt,
+      ReplyTo replyTo,
+      long arrivedNanos) {
     Command command = commandOf(operation);
     String laneName = command == null ? "" : command.getUser();
 
@@ -54,7 +60,7 @@ public record Waiting(
         0,
         null,
         null,
-        "");
+        request);
   }
 
   Waiting sentAt(long millis) {
@@ -70,7 +76,7 @@ public record Waiting(
         millis,
         fault,
         deadline,
-        checkedJar);
+        request);
   }
 
   Waiting withFault(Refusal found) {
@@ -86,7 +92,7 @@ public record Waiting(
         sentMillis,
         found,
         deadline,
-        checkedJar);
+        request);
   }
 
   Waiting until(InputDeadline limit) {
@@ -102,31 +108,7 @@ public record Waiting(
         sentMillis,
         fault,
         limit,
-        checkedJar);
-  }
-
-  /**
-   * Notes that a command may enter the log only while the jar that has checked it is in force.
-   *
-   * @param sent the command as it arrived
-   * @param jar what was in force before the check began
-   */
-  public Waiting checkedBy(String jar, Command sent) {
-    return sent.getSchemaFingerprint().isEmpty()
-        ? this
-        : new Waiting(
-            operation,
-            command,
-            laneName,
-            isLookup,
-            bytes,
-            attempt,
-            replyTo,
-            arrivedNanos,
-            sentMillis,
-            fault,
-            deadline,
-            jar);
+        request);
   }
 
   /** The same in its caller's lane: it only asks for a recorded reply. */
@@ -147,7 +129,7 @@ public record Waiting(
         sentMillis,
         fault,
         deadline,
-        checkedJar);
+        request);
   }
 
   /** Two operations that have arrived separately differ, whatever they hold. */
@@ -164,8 +146,17 @@ public record Waiting(
     return isSameAs(other)
         || (Objects.equals(attempt, other.attempt)
             && command != null
-            && (attempt != null || command.hasCall())
+            && (attempt != null || request.mayHaveId())
             && command.equals(other.command));
+  }
+
+  /** Whether the state has a reply to it, under its sequence or its request id. */
+  public boolean isAnsweredIn(StateReader state) {
+    if (attempt instanceof Attempt.OfSequence sent) {
+      return AnswerReader.isAnswered(state, caller(), sent.session(), sent.sequence());
+    }
+    return attempt instanceof Attempt.OfRequest sent
+        && AnswerReader.isAnswered(state, sent.requestId());
   }
 
   /** The user who sent it; empty without a login. */
@@ -187,9 +178,9 @@ public record Waiting(
     return operation.hasRequestCommand() ? operation.getRequestCommand().getCommand() : null;
   }
 
-  /** An operation that has just been received. */
+  /** An operation that is no command, and has just been received. */
   static Waiting of(LoggedOperation operation, Attempt attempt, ReplyTo replyTo) {
-    return of(operation, attempt, replyTo, System.nanoTime());
+    return of(operation, Request.NONE, attempt, replyTo, System.nanoTime());
   }
 
   /** Whether it may be one of the {@link LargeRequests}. */

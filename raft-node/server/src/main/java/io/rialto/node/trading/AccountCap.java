@@ -7,10 +7,6 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.Waiting;
-import io.rialto.proto.calls.PlaceOrderRequest;
-import io.rialto.proto.calls.TakeBackDepositRequest;
-import io.rialto.proto.trading.Command;
-import io.rialto.proto.trading.CommandKind;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +21,6 @@ public final class AccountCap implements EntryCap {
 
   /** A resolve repeats a summary, if its sequence was one. Finding that out takes a scan. */
   private static final long RESOLVE_LINES = Limits.ENTRY_SUMMARY_LINES_MAX / 16;
-
-  private static final String PLACE_ORDER = PlaceOrderRequest.getDescriptor().getFullName();
-  private static final String TAKE_BACK = TakeBackDepositRequest.getDescriptor().getFullName();
 
   private final ReplicatedMachine machine;
   private final Set<String> usersWithCountedOrders = new HashSet<>();
@@ -51,9 +44,8 @@ public final class AccountCap implements EntryCap {
 
   @Override
   public boolean admit(Waiting operation, int ahead, long nowNanos) {
-    Command command = operation.command();
-    if (command != null) {
-      count(command, ahead);
+    if (operation.request() instanceof TradingRequest request) {
+      count(request, ahead);
     } else if (operation.operation().hasResolve()) {
       lines += RESOLVE_LINES;
     }
@@ -65,29 +57,23 @@ public final class AccountCap implements EntryCap {
   }
 
   /** Each command that is ahead may add a line or an order to the account. */
-  private void count(Command command, int ahead) {
-    String user = command.getUser();
-    boolean isSummary = command.getKind() == CommandKind.DISPLAY_SUMMARY;
+  private void count(TradingRequest request, int ahead) {
+    String user = request.user();
+    boolean isSummary = request.isSummary();
     boolean maySettle =
         TradingStatus.of(machine.standing()).armed() > Limits.ENTRY_ORDERS_DUE_MAX
             && usersWithCountedOrders.add(user);
-    boolean addsUp = mayBuy(command) && hasPositionLimit();
+    boolean addsUp = request.mayBuy() && hasPositionLimit();
     if (isSummary || maySettle || addsUp) {
       try (StateView view = machine.briefView()) {
         lines += isSummary || addsUp ? AccountReader.lineCount(view, user) + ahead : 0;
         orders += maySettle || addsUp ? AccountReader.openOrderCount(view, user) + ahead : 0;
       }
     }
-    if (command.getCall().getType().equals(TAKE_BACK)) {
+    if (request.searchesReceipts()) {
       // It may read about as many receipts, in its search for a reset.
       orders += Limits.ENTRY_ORDERS_DUE_MAX;
     }
-  }
-
-  private static boolean mayBuy(Command command) {
-    return command.getKind() == CommandKind.BUY
-        || command.getKind() == CommandKind.SET_BUY_AMOUNT
-        || command.getCall().getType().equals(PLACE_ORDER);
   }
 
   /** Read once for each entry. */

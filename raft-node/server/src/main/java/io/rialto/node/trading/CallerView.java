@@ -1,6 +1,6 @@
 package io.rialto.node.trading;
 
-import io.rialto.node.ingress.adapter.AskedQuery;
+import io.rialto.node.application.AskedQuery;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.Companies;

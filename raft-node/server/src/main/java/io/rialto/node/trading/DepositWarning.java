@@ -1,14 +1,10 @@
 package io.rialto.node.trading;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
-import io.rialto.proto.calls.MakeTransferRequest;
-import io.rialto.proto.trading.Command;
-import io.rialto.proto.trading.CommandKind;
 
 /** Notices a deposit to a name that nobody can log in with, which is usually a typing error. */
 final class DepositWarning {
@@ -17,11 +13,7 @@ final class DepositWarning {
   /**
    * Empty if there is nothing to warn of. It names other users, so it is for administrators only.
    */
-  static String of(Command command, ReplicatedMachine machine) {
-    if (!isDeposit(command)) {
-      return "";
-    }
-    String name = command.getUser();
+  static String of(String name, ReplicatedMachine machine) {
     try (StateView view = machine.briefView()) {
       User similar = AccessReader.similarUser(view, name);
       if (!AccessReader.state(view).isClosed() || (similar != null && similar.id().equals(name))) {
@@ -34,18 +26,6 @@ final class DepositWarning {
     } catch (NotOpenException starting) {
       // The sequencer refuses the command.
       return "";
-    }
-  }
-
-  private static boolean isDeposit(Command command) {
-    if (!command.getCall().getType().equals(MakeTransferRequest.getDescriptor().getFullName())) {
-      return command.getKind() == CommandKind.ADD;
-    }
-    try {
-      return MakeTransferRequest.parseFrom(command.getCall().getBody()).getType().equals("deposit");
-    } catch (InvalidProtocolBufferException malformed) {
-      // The command is refused as malformed.
-      return false;
     }
   }
 }

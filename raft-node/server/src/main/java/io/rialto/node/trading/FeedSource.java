@@ -1,8 +1,8 @@
 package io.rialto.node.trading;
 
+import io.rialto.node.application.AskedQuery;
 import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.archive.AuditHistory;
-import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.machine.trading.QueryContext;

@@ -1,7 +1,7 @@
 package io.rialto.node.trading;
 
 import com.google.protobuf.Message;
-import io.rialto.node.ingress.adapter.Prefetched;
+import io.rialto.node.application.Prefetched;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.Companies;
 import io.rialto.node.machine.trading.PathWish;

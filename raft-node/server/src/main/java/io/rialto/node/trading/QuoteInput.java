@@ -1,12 +1,10 @@
 package io.rialto.node.trading;
 
-import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.ClusterNames;
-import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.PriceReader;
@@ -21,6 +19,7 @@ import io.rialto.node.sequencer.EntryBuilder;
 import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.InputContext;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Request;
 import io.rialto.node.sequencer.TimeRewind;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.node.trading.quotes.QuoteAsk;
@@ -83,7 +82,7 @@ public final class QuoteInput implements ExternalInput {
   /** Symbols without a price, and until when ({@link InputContext#nanos}) their refresh pauses. */
   private final Map<String, Long> pausedRefreshes = new HashMap<>();
 
-  private final PriceNeed priceNeed;
+  private final LookupQuotas quotas;
   private final ReplicatedMachine machine;
   private final QuoteSource source;
   private final SourceGuard guard;
@@ -109,7 +108,7 @@ public final class QuoteInput implements ExternalInput {
     this.guard = new SourceGuard(machine);
     this.stocks = new Stocks(machine);
     this.prices = new PriceBoard(stocks::keyOf);
-    this.priceNeed = new PriceNeed(machine);
+    this.quotas = new LookupQuotas(machine);
     this.aheadBudget = new AheadBudget(source);
   }
 
@@ -140,25 +139,13 @@ public final class QuoteInput implements ExternalInput {
   }
 
   @Override
-  public String missingFor(Command command, long logTime) {
-    if (command.hasCall()) {
-      DeclaredCall<?> call = TypedCalls.declaration(machine, command.getCall());
-      ByteString body = command.getCall().getBody();
-      boolean needsQuote =
-          call.needsQuote(body) || (WaitingOrders.isOrder(command) && isNextPrice());
-      return needsQuote && lacksQuote(call.symbolOf(body), logTime)
-          ? stocks.spellingToFetch(call.symbolOf(body))
-          : null;
+  public String missingFor(Request admitted, long logTime) {
+    TradingRequest request = TradingRequest.of(admitted);
+    if (!request.needsQuote(machine)) {
+      return null;
     }
-    boolean needsQuote =
-        switch (command.getKind()) {
-          case QUOTE -> true;
-          case BUY, SELL -> !isNextPrice();
-          default -> false;
-        };
-    return needsQuote && lacksQuote(command.getSymbol(), logTime)
-        ? stocks.spellingToFetch(command.getSymbol())
-        : null;
+    String symbol = request.symbol();
+    return lacksQuote(symbol, logTime) ? stocks.spellingToFetch(symbol) : null;
   }
 
   private boolean lacksQuote(String symbol, long logTime) {
@@ -200,18 +187,8 @@ public final class QuoteInput implements ExternalInput {
   }
 
   @Override
-  public boolean isWorthFetching(Command command, StateReader state, long logTime) {
-    return command.hasCall()
-        ? TypedCalls.declaration(machine, command.getCall())
-            .isWorthAQuote(command.getCall().getBody(), command.getUser(), state)
-        : PriceNeed.mayBeDone(state, command, logTime);
-  }
-
-  @Override
-  public boolean isRepeat(Command command, StateReader state) {
-    return command.hasCall()
-        && TypedCalls.declaration(machine, command.getCall())
-            .isIdTaken(command.getCall().getBody(), command.getUser(), state);
+  public boolean isWorthFetching(Request request, StateReader state, long logTime) {
+    return TradingRequest.of(request).isWorthAQuote(List.of(), state, logTime);
   }
 
   /**
@@ -227,9 +204,7 @@ public final class QuoteInput implements ExternalInput {
       return noPrice(
           symbol, Limits.USER_LOOKUPS_MAX + " earlier lookups of the user have not ended", 0);
     }
-    return ahead.takeUnused(symbol, operation)
-        ? null
-        : priceNeed.charge(operation, context.nanos());
+    return ahead.takeUnused(symbol, operation) ? null : quotas.charge(operation, context.nanos());
   }
 
   private int lookupsOf(String user) {
@@ -259,24 +234,16 @@ public final class QuoteInput implements ExternalInput {
     Command command = operation.command();
     if (isFetching(symbol)
         || isOnSchedule(symbol)
-        || !willBeWorthFetching(command, before, state, logTime)) {
+        || !TradingRequest.of(operation.request()).isWorthAQuote(before, state, logTime)) {
       return true;
     }
-    if (priceNeed.charge(operation, context.nanos()) != null) {
+    if (quotas.charge(operation, context.nanos()) != null) {
       return false;
     }
     aheadBudget.spend();
     ahead.begin(symbol, operation, logTime);
     ask(lookup(symbol, command.getUser(), command.getNumber(), logTime, true), operation);
     return true;
-  }
-
-  private boolean willBeWorthFetching(
-      Command command, List<Waiting> before, StateReader state, long logTime) {
-    return command.hasCall()
-        ? isWorthFetching(command, state, logTime)
-            && !WaitingOrders.repeatsClientId(command, before)
-        : PriceNeed.mayBeDoneAfter(before, state, command, logTime);
   }
 
   @Override
@@ -328,11 +295,10 @@ public final class QuoteInput implements ExternalInput {
   }
 
   @Override
-  public void placed(Command command, long entryNumber) {
-    if (WaitingOrders.isOrder(command) && isNextPrice()) {
-      String symbol =
-          TypedCalls.declaration(machine, command.getCall()).symbolOf(command.getCall().getBody());
-      ordersInFlight.put(stocks.keyOf(symbol), entryNumber);
+  public void placed(Request admitted, long entryNumber) {
+    TradingRequest request = TradingRequest.of(admitted);
+    if (request.isOrder() && isNextPrice()) {
+      ordersInFlight.put(stocks.keyOf(request.symbol()), entryNumber);
     }
   }
 

@@ -1,13 +1,15 @@
 package io.rialto.node.trading;
 
+import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.EntryBuilder;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.shape.SymbolRules;
-import io.rialto.proto.trading.Command;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -32,13 +34,20 @@ final class SymbolGate implements SettingGate {
     isSwitchDue = atBootstrap == SymbolRules.EXCHANGE && machine.standing().applied().index() == 0;
   }
 
-  boolean isExchange() {
+  private boolean isExchange() {
     return TradingStatus.of(machine.standing()).hasExchangeSymbols();
   }
 
-  /** Has the next entry switch the cluster. */
-  void requestSwitch() {
-    isSwitchDue = !isExchange();
+  /** Switches the cluster to exchange symbols; fails with a {@link Refusal}. Any thread. */
+  CompletableFuture<Void> switchToExchange(Sequencer sequencer) {
+    return sequencer
+        .barrierAfter(() -> isSwitchDue = !isExchange())
+        .thenRun(
+            () ->
+                Reads.require(
+                    isExchange()
+                        ? null
+                        : Refusal.unavailable("the switch was lost with its entry")));
   }
 
   @Override
@@ -51,16 +60,10 @@ final class SymbolGate implements SettingGate {
 
   @Override
   public Supplier<Refusal> refusalOf(Waiting operation) {
-    String symbol = operation.command() == null ? "" : symbolOf(operation.command());
+    String symbol = operation.request() instanceof TradingRequest request ? request.symbol() : "";
     return symbol.isEmpty() || SymbolRules.COURSE.accepts(symbol) || isExchange()
         ? null
         : () -> refusal(symbol);
-  }
-
-  private String symbolOf(Command command) {
-    return command.hasCall()
-        ? TypedCalls.declaration(machine, command.getCall()).symbolOf(command.getCall().getBody())
-        : command.getSymbol();
   }
 
   private Refusal refusal(String symbol) {

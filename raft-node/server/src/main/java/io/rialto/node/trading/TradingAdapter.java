@@ -1,13 +1,16 @@
 package io.rialto.node.trading;
 
+import io.grpc.ServerMethodDefinition;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.ApplicationOptions;
+import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.HeapShare;
+import io.rialto.node.application.Prefetched;
+import io.rialto.node.application.StateReads;
 import io.rialto.node.ingress.IngressOptions;
-import io.rialto.node.ingress.adapter.AskedQuery;
-import io.rialto.node.ingress.adapter.HeapShare;
-import io.rialto.node.ingress.adapter.MachineAdapter;
-import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
-import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.WatchReplies;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Result;
@@ -15,9 +18,8 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.CallRules;
 import io.rialto.node.machine.trading.ChangeReader;
-import io.rialto.node.machine.trading.EventCursor;
-import io.rialto.node.machine.trading.PriceHistory;
 import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
@@ -27,11 +29,13 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.ExternalInput;
-import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Request;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.trading.market.MarketFeed;
 import io.rialto.node.trading.quotes.QuoteDesk;
+import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.QuoteFigures;
@@ -40,29 +44,23 @@ import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.QuoteText;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
-import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
-import io.rialto.proto.trading.MissingPrice;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
-import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Trading at a node's port: watchers see accounts and quotes. */
-public final class TradingAdapter implements MachineAdapter {
+public final class TradingAdapter implements ApplicationAdapter {
   /** How often the leader asks a quote proxy for its source and budget. */
   private static final int PROXY_STATUS_MILLIS = 2_000;
 
@@ -79,14 +77,17 @@ public final class TradingAdapter implements MachineAdapter {
   /** 0 unless this node leads, so that a halt raises one alert. */
   private volatile int haltedByMove;
 
-  public TradingAdapter(ReplicatedMachine machine, IngressOptions node, TradingOptions options) {
+  TradingAdapter(
+      ReplicatedMachine machine,
+      CallRules rules,
+      IngressOptions node,
+      ApplicationOptions options,
+      QuoteKeys keys) {
     this.machine = machine;
-    desk =
-        new QuoteDesk(
-            node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
+    desk = new QuoteDesk(node.transport(), options.quoteProxies(), keys, node.clock()::nanos);
     input = new QuoteInput(machine, desk);
     market = new MarketFeed(node.transport(), options.quoteProxies());
-    calls = new TypedCalls(machine, input, market);
+    calls = new TypedCalls(machine, rules, input, market);
     symbols = new SymbolGate(machine, options.symbolsAtBootstrap());
   }
 
@@ -101,7 +102,7 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public List<HeapShare<Command>> heapShares() {
+  public List<HeapShare<Request>> heapShares() {
     return OrderShares.of(machine);
   }
 
@@ -137,21 +138,6 @@ public final class TradingAdapter implements MachineAdapter {
     return health.build();
   }
 
-  @Override
-  public List<MissingPrice> missingPrices(StateView view, String user) {
-    List<MissingPrice> missing = input.checks().missing();
-    Set<String> own = missing.isEmpty() ? Set.of() : PriceReader.orderSymbols(view, user);
-    Stocks stocks = new Stocks(machine);
-    Map<String, List<String>> spellings =
-        own.stream().collect(Collectors.groupingBy(stocks::keyOf));
-    return missing.stream()
-        .flatMap(
-            price ->
-                spellings.getOrDefault(price.getSymbol(), List.of()).stream()
-                    .map(symbol -> price.toBuilder().setSymbol(symbol).build()))
-        .toList();
-  }
-
   private void refreshTriggers(Sequencer sequencer) {
     try {
       haltedByMove = sequencer.leading() ? TradingStatus.of(machine.standing()).haltedByMove() : 0;
@@ -176,20 +162,21 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public CompletableFuture<Void> switchToExchangeSymbols(Sequencer sequencer) {
-    return sequencer
-        .barrierAfter(symbols::requestSwitch)
-        .thenRun(
-            () ->
-                Reads.require(
-                    symbols.isExchange()
-                        ? null
-                        : Refusal.unavailable("the switch was lost with its entry")));
+  public List<ServerMethodDefinition<?, ?>> methods(StateReads reads, Sequencer sequencer) {
+    return new TradingMethods(
+            reads, input.checks(), new Stocks(machine), () -> symbols.switchToExchange(sequencer))
+        .all();
+  }
+
+  @Override
+  public List<MeterBinder> metrics(Sequencer sequencer) {
+    return List.of(new QuoteMetrics(this::quotes, sequencer.answered().counts()));
   }
 
   @Override
   public void describe(Standing standing, NodeStatus.Builder status) {
     TradingStatus own = TradingStatus.of(standing);
+    status.setQuotes(quotes());
     status.setSymbols(own.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE);
     boolean isMarket = own.newestCryptokey().startsWith(QuoteText.MARKET_PREFIX);
     status.setHasMarketPrices(isMarket);
@@ -202,8 +189,7 @@ public final class TradingAdapter implements MachineAdapter {
     }
   }
 
-  @Override
-  public QuoteFigures quotes() {
+  private QuoteFigures quotes() {
     QuoteDesk.Figures quotes = desk.figures();
     return QuoteFigures.newBuilder()
         .setReceived(quotes.received())
@@ -217,15 +203,8 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public Refusal fault(Command command) {
-    return command.hasCall() ? calls.fault(command.getCall()) : null;
-  }
-
-  @Override
-  public String warning(Command command, Identity sender) {
-    return sender.user() != null && sender.isAdministrator()
-        ? DepositWarning.of(command, machine)
-        : "";
+  public Verdict admit(Command command, Identity sender) {
+    return command.hasCall() ? calls.admit(command) : new CourseCommand(command);
   }
 
   @Override
@@ -246,21 +225,6 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public Optional<Summary> summary(StateView view, String user) {
-    return Optional.ofNullable(AccountReader.summary(view, user)).map(TradingReplies::summary);
-  }
-
-  @Override
-  public void users(StateView view, Predicate<String> visitor) {
-    AccountReader.users(view, visitor);
-  }
-
-  @Override
-  public List<LatestQuote> priceHistory(StateView view, String symbol) {
-    return PriceHistory.of(view, symbol).stream().map(TradingReplies::latestQuote).toList();
-  }
-
-  @Override
   public QueryReply.Builder query(AskedQuery query) {
     return calls.query(query);
   }
@@ -268,11 +232,6 @@ public final class TradingAdapter implements MachineAdapter {
   @Override
   public CompletableFuture<Prefetched> whenDue(MachineCall query, Identity asker) {
     return calls.whenDue(query, asker);
-  }
-
-  @Override
-  public String eventCursor(StateView view) {
-    return EventCursor.ofSummary(view);
   }
 
   @Override

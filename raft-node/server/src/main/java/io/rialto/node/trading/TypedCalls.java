@@ -1,8 +1,8 @@
 package io.rialto.node.trading;
 
 import com.google.protobuf.Message;
-import io.rialto.node.ingress.adapter.AskedQuery;
-import io.rialto.node.ingress.adapter.Prefetched;
+import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
@@ -18,6 +18,7 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.trading.market.MarketFeed;
 import io.rialto.proto.calls.GetPriceSeriesRequest;
 import io.rialto.proto.calls.ListCompaniesRequest;
@@ -25,6 +26,7 @@ import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import java.util.Optional;
@@ -53,19 +55,15 @@ record TypedCalls(
           ListCompaniesRequest.getDescriptor().getFullName(),
           GetPriceSeriesRequest.getDescriptor().getFullName());
 
-  TypedCalls(ReplicatedMachine machine, QuoteInput prices, MarketFeed feed) {
+  TypedCalls(ReplicatedMachine machine, CallRules rules, QuoteInput prices, MarketFeed feed) {
     this(
         machine,
-        rulesOf(machine),
+        rules,
         new EventPolls(machine),
         new Semaphore(EVENT_ARCHIVE_READERS_MAX),
         new Rankings(machine::view),
         prices,
         new MarketQueries(machine, feed));
-  }
-
-  private static CallRules rulesOf(ReplicatedMachine machine) {
-    return ((HostedTrading) machine.blueprint()).trading().calls();
   }
 
   /** Fails with a {@link Refusal} if a query that may wait is malformed. */
@@ -84,12 +82,13 @@ record TypedCalls(
     }
   }
 
-  /** Null if the command may go into the log, where its permission is checked. */
-  Refusal fault(MachineCall call) {
+  /** A command's permission is checked in the log. */
+  Verdict admit(Command command) {
+    MachineCall call = command.getCall();
     try {
-      DeclaredCall<?> declared = rules.command(call.getType());
-      parse(declared, call);
-      return unlessUpgraded(call, declared.feature(call.getBody()));
+      TypedCommand<?> parsed = TypedCommand.parse(rules.command(call.getType()), command);
+      Refusal refusal = unlessUpgraded(call, parsed.feature());
+      return refusal == null ? parsed : refusal;
     } catch (IllegalArgumentException malformed) {
       return Refusal.invalid(malformed.getMessage());
     }
@@ -117,19 +116,19 @@ record TypedCalls(
         declared.isForAdministrators()
             ? asker.mayReadAsAdministrator()
             : owner.map(asker::mayRead).orElse(null));
-    Reads.require(unlessUpgraded(call, declared.feature(call.getBody())));
+    Feature feature = declared.feature(request);
+    Reads.require(unlessUpgraded(call, feature));
     // The view may be from just before an upgrade.
     Reads.require(
-        declared.feature(call.getBody()).isIn(query.view())
-            ? null
-            : Refusal.overloaded("the cluster is being upgraded"));
+        feature.isIn(query.view()) ? null : Refusal.overloaded("the cluster is being upgraded"));
     return declared.answer(
         request,
         new CallerView(
             query, archiveReaders, rankings, prices, market, machine.leadership().leading()));
   }
 
-  private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {
+  /** Throws {@link IllegalArgumentException} if the call is malformed. */
+  static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {
     Optional<String> fault = MachineCalls.checkSize(call, ShapeLimits.CALL_BYTES_MAX);
     if (fault.isPresent()) {
       throw new IllegalArgumentException(fault.get());
@@ -162,10 +161,5 @@ record TypedCalls(
     } catch (NotOpenException installing) {
       return Refusal.unavailable(installing.getMessage());
     }
-  }
-
-  /** What a command that was admitted declares. */
-  static DeclaredCall<?> declaration(ReplicatedMachine machine, MachineCall call) {
-    return rulesOf(machine).command(call.getType());
   }
 }

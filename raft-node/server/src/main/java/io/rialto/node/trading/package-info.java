@@ -4,6 +4,6 @@
  *
  * <p>The only package of the server that imports the trading module. Holds no trading rule.
  *
- * <p>Only the start of a program may import it.
+ * <p>Only the start of a program may import it; a node sees it as {@code TradingApplication}.
  */
 package io.rialto.node.trading;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.machine.Messages;
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.Prefetched;
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.ingress.adapter.AskedQuery;
-import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Operation;

@@ -152,7 +152,7 @@ class CommandFlowTest {
     stream.send(4, 0, add("bob", 100_00));
     assertThat(stream.reply(4).getCode()).isEqualTo(ResultCode.OK);
 
-    await().atMost(PATIENCE).until(() -> node.ingress.adapter().quotes().getFailed() > 1);
+    await().atMost(PATIENCE).until(() -> node.quoteFigures().getFailed() > 1);
     clock.skip(Limits.QUOTE_DEADLINE_MILLIS);
 
     Reply refused = stream.reply(2);
@@ -310,9 +310,9 @@ class CommandFlowTest {
             .build());
     assertThat(stream.reply(3).getCode()).isEqualTo(ResultCode.OK);
 
-    await().atMost(PATIENCE).until(() -> node.ingress.adapter().quotes().getReceived() >= 1);
+    await().atMost(PATIENCE).until(() -> node.quoteFigures().getReceived() >= 1);
     skipHereAndAtTheProxy(Limits.QUOTE_AGE_MILLIS_MAX);
-    await().atMost(PATIENCE).until(() -> node.ingress.adapter().quotes().getReceived() >= 2);
+    await().atMost(PATIENCE).until(() -> node.quoteFigures().getReceived() >= 2);
 
     assertThat(node.proxy.requests().get(0).getUser()).isEqualTo("alice");
     assertThat(node.proxy.requests().get(0).getNumber()).isEqualTo(77);

@@ -15,12 +15,11 @@ import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.Adapters;
+import io.rialto.node.Applications;
+import io.rialto.node.application.ApplicationOptions;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.node.sequencer.ResultCategory;
-import io.rialto.node.trading.TradingOptions;
-import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandBatch;
@@ -33,6 +32,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -132,7 +132,8 @@ class ServingTest {
   @Test
   void anAddressThatIsTakenIsAnError() {
     int port = Integer.parseInt(node.endpoint.substring(node.endpoint.indexOf(':') + 1));
-    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
+    ApplicationOptions trading =
+        new ApplicationOptions(List.of(), Optional.empty(), SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
             "n2",
@@ -145,7 +146,7 @@ class ServingTest {
     try (Ingress second =
         new Ingress(
             node.machine,
-            Adapters.of(node.machine, options, trading),
+            Applications.of(node.machine.blueprint()).open(node.machine, options, trading),
             options,
             () -> {},
             (code, reason, cause) -> {},

@@ -4,14 +4,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.rialto.node.Adapters;
+import io.rialto.node.Applications;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.ApplicationOptions;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LocalMachine;
-import io.rialto.node.trading.TradingOptions;
-import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
+import io.rialto.proto.cluster.SetSymbolsRequest;
+import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.SymbolRules;
@@ -30,6 +35,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -142,8 +148,8 @@ public final class TestNode implements AutoCloseable {
     try {
       Path keys = Files.createTempFile("quote-keys", ".txt");
       proxy.writeKeys(keys);
-      TradingOptions trading =
-          new TradingOptions(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys), SymbolRules.COURSE);
+      ApplicationOptions trading =
+          new ApplicationOptions(List.of(proxy.endpoint()), Optional.of(keys), SymbolRules.COURSE);
       IngressOptions options =
           new IngressOptions(
               nodeId,
@@ -153,11 +159,13 @@ public final class TestNode implements AutoCloseable {
               recoveredFor,
               heapBytes);
 
+      ApplicationAdapter adapter =
+          Applications.of(machine.blueprint()).open(machine, options, trading);
       Files.delete(keys);
       ingress =
           new Ingress(
               machine,
-              Adapters.of(machine, options, trading),
+              adapter,
               options,
               stepDowns::incrementAndGet,
               (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
@@ -179,6 +187,20 @@ public final class TestNode implements AutoCloseable {
         .pollInterval(Duration.ofMillis(10))
         .ignoreExceptions()
         .until(() -> ingress.sequencer().barrier().get() == null);
+  }
+
+  /** Authentication must be disabled. */
+  public void switchToExchangeSymbols() {
+    ClusterGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .setSymbols(SetSymbolsRequest.newBuilder().setSymbols(Symbols.EXCHANGE).build());
+  }
+
+  /** As in its status. */
+  public QuoteFigures quoteFigures() {
+    NodeStatus.Builder status = NodeStatus.newBuilder();
+    ingress.adapter().describe(machine.standing(), status);
+    return status.getQuotes();
   }
 
   public CompletableFuture<Long> upgrade() {

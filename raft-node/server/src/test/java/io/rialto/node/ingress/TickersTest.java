@@ -49,7 +49,7 @@ class TickersTest {
 
   private void startOnExchange() {
     start(false);
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
   }
 
   @AfterEach
@@ -71,8 +71,8 @@ class TickersTest {
                 .build());
     assertThat(node.proxy.requests()).isEmpty();
 
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
+    node.switchToExchangeSymbols();
     assertThat(node.execute(buy("alice", "aapl", 100_00)).getSymbol()).isEqualTo("AAPL");
     assertThat(node.machine.log()).filteredOn("exchangeSymbols", true).hasSize(1);
   }

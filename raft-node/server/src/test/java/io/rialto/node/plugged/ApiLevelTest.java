@@ -29,6 +29,7 @@ import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Request;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.JoinRequest;
@@ -275,6 +276,7 @@ class ApiLevelTest {
                     Operations.requestCommand(
                         Caller.NOBODY,
                         ExecuteRequest.newBuilder().setCommand(command).build(),
+                        Request.NONE,
                         replyTo)));
       }
 

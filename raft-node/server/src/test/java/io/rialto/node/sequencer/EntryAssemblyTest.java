@@ -13,6 +13,7 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.trading.AccountCap;
 import io.rialto.node.trading.QuoteInput;
+import io.rialto.node.trading.TradingRequests;
 import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
@@ -312,6 +313,7 @@ class EntryAssemblyTest {
     return Operations.requestCommand(
         Caller.NOBODY,
         ExecuteRequest.newBuilder().setCommand(command).build(),
+        TradingRequests.of(command),
         new ReplyTo() {
           @Override
           public void settled(Result result) {}

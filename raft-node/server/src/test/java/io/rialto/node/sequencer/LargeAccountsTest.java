@@ -12,6 +12,7 @@ import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.trading.AccountCap;
+import io.rialto.node.trading.TradingRequests;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.TakeBackDepositRequest;
@@ -165,6 +166,9 @@ class LargeAccountsTest {
 
   private static Waiting waiting(Command command) {
     return Operations.requestCommand(
-        Caller.NOBODY, ExecuteRequest.newBuilder().setCommand(command).build(), null);
+        Caller.NOBODY,
+        ExecuteRequest.newBuilder().setCommand(command).build(),
+        TradingRequests.of(command),
+        null);
   }
 }

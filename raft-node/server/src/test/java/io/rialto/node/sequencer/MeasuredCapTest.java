@@ -158,7 +158,7 @@ class MeasuredCapTest {
   private static Waiting command(String type) {
     ExecuteRequest.Builder request = ExecuteRequest.newBuilder();
     request.getCommandBuilder().setUser("alice").getCallBuilder().setType(type);
-    return Operations.requestCommand(Caller.NOBODY, request.build(), null);
+    return Operations.requestCommand(Caller.NOBODY, request.build(), Request.NONE, null);
   }
 
   private List<Integer> entries(int count, String type, Cost cost) {

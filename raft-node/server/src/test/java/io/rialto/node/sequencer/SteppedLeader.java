@@ -11,6 +11,7 @@ import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.trading.AccountCap;
 import io.rialto.node.trading.QuoteInput;
+import io.rialto.node.trading.TradingRequests;
 import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
@@ -64,6 +65,7 @@ final class SteppedLeader implements EntryAssembly.Surroundings, QuoteSource, Au
     return Operations.requestCommand(
         Caller.NOBODY,
         ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build(),
+        TradingRequests.of(command),
         null);
   }
 
@@ -74,7 +76,8 @@ final class SteppedLeader implements EntryAssembly.Surroundings, QuoteSource, Au
   static Waiting inSession(long session, long sequence, Command command) {
     SessionCommand.Builder sent =
         SessionCommand.newBuilder().setSession(session).setSequence(sequence).setCommand(command);
-    return Operations.sessionCommand(Caller.NOBODY, sent.build(), null, 0);
+    return Operations.sessionCommand(
+        Caller.NOBODY, sent.build(), TradingRequests.of(command), null, 0);
   }
 
   /** A market order for one share. */

@@ -2,7 +2,7 @@ package io.rialto.node.simulation;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.adapter.HeapShare;
+import io.rialto.node.application.HeapShare;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.policy.HeapGate;
@@ -21,14 +21,15 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Request;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.node.simulation.SimulatedAuthentication.Admission;
 import io.rialto.node.trading.TradingReplies;
+import io.rialto.node.trading.TradingRequests;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.log.LogIn;
 import io.rialto.proto.log.LoggedOperation;
-import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.Reply;
@@ -61,7 +62,7 @@ final class SimulatedIngress {
     this.node = node;
     this.sequencer = sequencer;
     this.loop = loop;
-    HeapShare<Command> share =
+    HeapShare<Request> share =
         new HeapShare<>(
             "commands",
             100,
@@ -82,19 +83,21 @@ final class SimulatedIngress {
 
   void command(Admission who, SessionCommand sent, long timeoutNanos, Consumer<Reply> answer) {
     world.examiner().attempted(sent.getCommand().getNumber());
+    Request parsed = TradingRequests.of(sent.getCommand());
     accept(
         who,
         Operations.fault(sent),
         to ->
             isGated()
-                ? gate.admit(identity(who), sent, to, System.nanoTime(), to::refused)
-                : Operations.sessionCommand(who.caller(), sent, to, System.nanoTime()),
+                ? gate.admit(identity(who), sent, parsed, to, System.nanoTime(), to::refused)
+                : Operations.sessionCommand(who.caller(), sent, parsed, to, System.nanoTime()),
         timeoutNanos,
         answer);
   }
 
   void request(Admission who, ExecuteRequest sent, long timeoutNanos, Consumer<Reply> answer) {
     world.examiner().attempted(sent.getCommand().getNumber());
+    Request parsed = TradingRequests.of(sent.getCommand());
     ExecuteRequest request =
         world.planted() == PlantedFault.REQUEST_IDS_PER_LOGIN && who.token() != null
             ? sent.toBuilder()
@@ -106,8 +109,8 @@ final class SimulatedIngress {
         Operations.fault(request),
         to ->
             isGated()
-                ? gate.admit(identity(who), request, to)
-                : Operations.requestCommand(who.caller(), request, to),
+                ? gate.admit(identity(who), request, parsed, to)
+                : Operations.requestCommand(who.caller(), request, parsed, to),
         timeoutNanos,
         answer);
   }

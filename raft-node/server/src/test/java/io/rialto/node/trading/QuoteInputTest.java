@@ -276,7 +276,7 @@ class QuoteInputTest {
 
   @Test
   void theScheduleFetchesOneSpellingOfAStock() {
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
     fillAtNextPrice();
     List<String> spellings = List.of("BRK-B", "BRK/B");
     spellings.forEach(spelling -> done(buy(spelling, 1_00)));
@@ -299,7 +299,7 @@ class QuoteInputTest {
 
   @Test
   void aStockIsFetchedOnlyUnderTheSpellingThatTheSourceHasPriced() {
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
     done(quote("BRK-B"));
     done(quote("BRK.B"));
     assertThat(node.proxy.requests()).hasSize(1);
@@ -374,13 +374,13 @@ class QuoteInputTest {
         .extracting(price -> price.getSymbol() + " " + price.getReason())
         .containsExactly("KO KEY_REJECTED");
     assertThat(missing("bob")).isEmpty();
-    assertThat(node.ingress.adapter().quotes().getHealth().getUncheckedReason())
+    assertThat(node.quoteFigures().getHealth().getUncheckedReason())
         .isEqualTo(PriceProblems.KEY_REJECTED);
   }
 
   @Test
   void anotherSpellingOfAScheduledStockIsLookedUpOnceTheSourceHasDroppedIt() {
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
     fillAtNextPrice();
     done(buy("BRK-B", 1_00));
     dropAll();

@@ -2,11 +2,11 @@ package io.rialto.node.backup;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.rialto.node.MachineOption;
 import io.rialto.node.ReleasedData;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.offline.NativeCode;
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogPiece;
 import io.rialto.node.raft.ratis.LogSegment;

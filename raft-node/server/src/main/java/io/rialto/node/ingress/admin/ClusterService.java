@@ -46,10 +46,7 @@ import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.RewindTimeRequest;
 import io.rialto.proto.cluster.ScrubReply;
 import io.rialto.proto.cluster.ScrubRequest;
-import io.rialto.proto.cluster.SetSymbolsReply;
-import io.rialto.proto.cluster.SetSymbolsRequest;
 import io.rialto.proto.cluster.StatusRequest;
-import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.cluster.TakeSnapshotReply;
 import io.rialto.proto.cluster.TakeSnapshotRequest;
 import io.rialto.proto.cluster.TransferLeadershipReply;
@@ -253,24 +250,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 fail(replies, Status.FAILED_PRECONDITION, cause.getMessage(), cause);
               }
             });
-  }
-
-  @Override
-  public void setSymbols(SetSymbolsRequest request, StreamObserver<SetSymbolsReply> replies) {
-    if (request.getSymbols() != Symbols.EXCHANGE) {
-      fail(
-          replies,
-          Status.FAILED_PRECONDITION,
-          "a cluster can only switch to exchange symbols",
-          null);
-      return;
-    }
-    ingress
-        .adapter()
-        .switchToExchangeSymbols(ingress.sequencer())
-        .whenComplete(
-            (done, failure) ->
-                answerOrRefuse(replies, SetSymbolsReply.getDefaultInstance(), failure));
   }
 
   @Override

@@ -79,7 +79,6 @@ record StatusReport(
             .setBlank(node.monitor().isBlank())
             .setSnapshots(figures(node.monitor().snapshotFigures()))
             .setService(figures(ingress.sequencer().answered(), node.monitor().applyFigures()))
-            .setQuotes(ingress.adapter().quotes())
             .setBackups(backups.figures())
             .addAllUnheardMembers(ingress.peers().clocks().unheard());
     raft.vote().ifPresent(status::setVote);

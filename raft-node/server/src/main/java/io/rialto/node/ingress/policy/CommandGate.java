@@ -1,6 +1,6 @@
 package io.rialto.node.ingress.policy;
 
-import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.Body;
@@ -16,6 +16,8 @@ import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Request;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -36,7 +38,7 @@ import java.util.function.Predicate;
  */
 public final class CommandGate {
   private final ReplicatedMachine machine;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final Leaders leaders;
   private final Refusals refusals;
   private final CommandRates rates;
@@ -44,7 +46,7 @@ public final class CommandGate {
 
   public CommandGate(
       ReplicatedMachine machine,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       Leaders leaders,
       Refusals refusals,
       HeapGate heap,
@@ -60,19 +62,42 @@ public final class CommandGate {
   /**
    * Makes a well-formed command of a stream an operation for the log, or refuses it.
    *
+   * @param verdict the application's on the command
    * @param refuse told instead of {@code replyTo}, so that a batch's refusals leave together
    * @return null if it was refused
    */
   public Waiting admit(
       Identity identity,
       SessionCommand sent,
+      Verdict verdict,
+      ReplyTo replyTo,
+      long arrivedNanos,
+      Consumer<Refusal> refuse) {
+    return switch (verdict) {
+      case Request request -> pass(identity, sent, request, replyTo, arrivedNanos, refuse);
+      case Refusal fault -> turnAway(identity, sent, fault, replyTo, refuse);
+    };
+  }
+
+  /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
+  public Waiting admit(Identity identity, ExecuteRequest sent, Verdict verdict, ReplyTo replyTo) {
+    return switch (verdict) {
+      case Request request -> pass(identity, sent, request, replyTo);
+      case Refusal fault -> turnAway(identity, sent, fault, replyTo);
+    };
+  }
+
+  private Waiting pass(
+      Identity identity,
+      SessionCommand sent,
+      Request request,
       ReplyTo replyTo,
       long arrivedNanos,
       Consumer<Refusal> refuse) {
     Caller caller = identity.caller();
-    Refusal denial = denial(identity, sent.getCommand(), heap.refusal(sent));
+    Refusal denial = denial(identity, sent.getCommand(), request, heap.refusal(sent, request));
     if (denial == null) {
-      return Operations.sessionCommand(caller, sent, replyTo, arrivedNanos);
+      return Operations.sessionCommand(caller, sent, request, replyTo, arrivedNanos);
     }
     Refusal refusal =
         unlessAnswered(
@@ -82,18 +107,17 @@ public final class CommandGate {
                 AnswerReader.mayBeRecorded(
                     view, caller.user(), sent.getSession(), sent.getSequence()));
     if (refusal == null) {
-      return Operations.replyLookup(caller, sent, new Lookup(identity, denial, replyTo));
+      return Operations.replyLookup(caller, sent, request, new Lookup(identity, denial, replyTo));
     }
     refuse.accept(refusal);
     return null;
   }
 
-  /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
-  public Waiting admit(Identity identity, ExecuteRequest sent, ReplyTo replyTo) {
+  private Waiting pass(Identity identity, ExecuteRequest sent, Request request, ReplyTo replyTo) {
     Caller caller = identity.caller();
-    Refusal denial = denial(identity, sent.getCommand(), heap.refusal(sent.getCommand()));
+    Refusal denial = denial(identity, sent.getCommand(), request, heap.refusal(request));
     if (denial == null) {
-      return Operations.requestCommand(caller, sent, replyTo);
+      return Operations.requestCommand(caller, sent, request, replyTo);
     }
     Refusal refusal =
         unlessAnswered(
@@ -101,19 +125,18 @@ public final class CommandGate {
             denial,
             view -> AnswerReader.isAnswered(view, caller.request(sent.getRequestId())));
     if (refusal == null) {
-      return Operations.replyLookup(caller, sent, new Lookup(identity, denial, replyTo));
+      return Operations.replyLookup(caller, sent, request, new Lookup(identity, denial, replyTo));
     }
     replyTo.refused(refusal);
     return null;
   }
 
   /**
-   * In place of {@code admit}, for a command in which the adapter has found a fault. It is never
-   * executed.
+   * For a command in which the application has found a fault. It is never executed.
    *
    * @return what looks for its recorded reply; null if it was refused
    */
-  public Waiting turnAway(
+  private Waiting turnAway(
       Identity identity,
       SessionCommand sent,
       Refusal fault,
@@ -122,14 +145,15 @@ public final class CommandGate {
     Refusal refusal =
         formerlyValid(sent.getCommand(), fault).isEmpty() ? fault : unlessWriter(identity);
     if (refusal == null) {
-      return Operations.replyLookup(identity.caller(), sent, new Lookup(identity, fault, replyTo));
+      return Operations.replyLookup(
+          identity.caller(), sent, Request.NONE, new Lookup(identity, fault, replyTo));
     }
     refuse.accept(refusal);
     return null;
   }
 
   /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
-  public Waiting turnAway(Identity identity, ExecuteRequest sent, Refusal fault, ReplyTo replyTo) {
+  private Waiting turnAway(Identity identity, ExecuteRequest sent, Refusal fault, ReplyTo replyTo) {
     Optional<MachineCommand> command = formerlyValid(sent.getCommand(), fault);
     Refusal refusal =
         command.isEmpty() || sent.getRequestId().isEmpty() ? fault : unlessWriter(identity);
@@ -157,8 +181,8 @@ public final class CommandGate {
     return denial == null ? null : unlessAnswered(identity, denial, view -> false);
   }
 
-  private Refusal denial(Identity identity, Command command, Refusal noRoom) {
-    Refusal outOfScope = KeyScopes.refusal(identity, command);
+  private Refusal denial(Identity identity, Command command, Request request, Refusal noRoom) {
+    Refusal outOfScope = KeyScopes.refusal(identity, request);
     Refusal denial = outOfScope == null ? identity.mayExecute(command) : outOfScope;
     if (denial != null) {
       return denial;

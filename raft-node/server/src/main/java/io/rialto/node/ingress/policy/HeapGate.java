@@ -1,6 +1,6 @@
 package io.rialto.node.ingress.policy;
 
-import io.rialto.node.ingress.adapter.HeapShare;
+import io.rialto.node.application.HeapShare;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
@@ -8,7 +8,7 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.proto.trading.Command;
+import io.rialto.node.sequencer.Request;
 import io.rialto.proto.trading.SessionCommand;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class HeapGate {
           "raise lowest_unanswered, or end sessions");
 
   private final ReplicatedMachine machine;
-  private final List<HeapShare<Command>> shares;
+  private final List<HeapShare<Request>> shares;
   private final long heapBytes;
   private final NodeClock clock;
 
@@ -48,7 +48,7 @@ public final class HeapGate {
   private final Map<String, Long> warnedNanos = new HashMap<>();
 
   public HeapGate(
-      ReplicatedMachine machine, List<HeapShare<Command>> shares, long heapBytes, NodeClock clock) {
+      ReplicatedMachine machine, List<HeapShare<Request>> shares, long heapBytes, NodeClock clock) {
     this.machine = machine;
     this.shares = shares;
     this.heapBytes = heapBytes;
@@ -56,15 +56,15 @@ public final class HeapGate {
   }
 
   /** Null if there is room. */
-  Refusal refusal(SessionCommand sent) {
+  Refusal refusal(SessionCommand sent, Request request) {
     Refusal refusal = refusal(REPLIES, sent);
-    return refusal == null ? refusal(sent.getCommand()) : refusal;
+    return refusal == null ? refusal(request) : refusal;
   }
 
   /** The same outside any session. */
-  Refusal refusal(Command command) {
-    for (HeapShare<Command> share : shares) {
-      Refusal refusal = refusal(share, command);
+  Refusal refusal(Request request) {
+    for (HeapShare<Request> share : shares) {
+      Refusal refusal = refusal(share, request);
       if (refusal != null) {
         return refusal;
       }

@@ -3,11 +3,9 @@ package io.rialto.node.ingress.policy;
 import io.grpc.MethodDescriptor;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Request;
 import io.rialto.proto.access.AccessGrpc;
-import io.rialto.proto.calls.CallsProto;
-import io.rialto.proto.calls.Permission;
 import io.rialto.proto.cluster.ClusterGrpc;
-import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,16 +35,6 @@ final class KeyScopes {
           TradingGrpc.getExecuteMethod(),
           TradingGrpc.getResolveMethod());
 
-  /** The request types of the typed calls that are for administrators. */
-  private static final Set<String> ADMINISTRATION =
-      CallsProto.getDescriptor().findServiceByName("TradingCalls").getMethods().stream()
-          .filter(
-              method ->
-                  method.getOptions().getExtension(CallsProto.permission)
-                      == Permission.ADMINISTRATOR)
-          .map(method -> method.getInputType().getFullName())
-          .collect(Collectors.toUnmodifiableSet());
-
   private KeyScopes() {}
 
   private static Set<String> names(MethodDescriptor<?, ?>... methods) {
@@ -66,8 +54,8 @@ final class KeyScopes {
   }
 
   /** Null unless the caller showed a key, and the command administers the cluster. */
-  static Refusal refusal(Identity identity, Command command) {
-    return identity.key() != null && ADMINISTRATION.contains(command.getCall().getType())
+  static Refusal refusal(Identity identity, Request request) {
+    return identity.key() != null && request.isAdministrative()
         ? Refusal.denied("an API key may not administer the cluster: log in")
         : null;
   }

@@ -2,11 +2,11 @@ package io.rialto.node.ingress.reads;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.ApplicationAdapter.NamedDump;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.archive.AuditHistory;
-import io.rialto.node.ingress.adapter.MachineAdapter;
-import io.rialto.node.ingress.adapter.MachineAdapter.NamedDump;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
@@ -36,7 +36,7 @@ public final class AuditDump {
   private final StateView view;
   private final Archive archive;
   private final AuditHistory history;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final DumpLogRequest request;
   private final Optional<NamedDump> named;
   private final long upToIndex;
@@ -50,7 +50,7 @@ public final class AuditDump {
   public AuditDump(
       StateView view,
       Archive archive,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       DumpLogRequest request,
       Readiness readiness,
       ServerCallStreamObserver<DumpLogChunk> out) {

@@ -4,11 +4,11 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.rialto.machine.Rejection;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.Prefetched;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.adapter.AskedQuery;
-import io.rialto.node.ingress.adapter.MachineAdapter;
-import io.rialto.node.ingress.adapter.Prefetched;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.policy.LargeReplies;
@@ -50,7 +50,7 @@ final class Queries {
   private static final long DEADLINE_MARGIN_MILLIS = 300;
 
   private final ReplicatedMachine machine;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final QueryThreads threads;
   private final Archive archive;
   private final CallFigures figures;
@@ -60,7 +60,7 @@ final class Queries {
 
   Queries(
       ReplicatedMachine machine,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       QueryThreads threads,
       Archive archive,
       CallFigures figures) {

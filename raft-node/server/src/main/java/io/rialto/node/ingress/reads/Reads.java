@@ -1,17 +1,18 @@
 package io.rialto.node.ingress.reads;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.StateReads;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.ingress.policy.LargeReplies;
-import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -21,20 +22,9 @@ import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.cluster.BarrierReply;
-import io.rialto.proto.shape.CommandShape;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Consistency;
-import io.rialto.proto.trading.LatestQuote;
-import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
-import io.rialto.proto.trading.ResultCode;
-import io.rialto.proto.trading.SummariesRequest;
-import io.rialto.proto.trading.Summary;
-import io.rialto.proto.trading.SummaryReply;
-import io.rialto.proto.trading.SummaryRequest;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -45,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads of accounts, and queries. A strict read waits until an entry that was submitted after it
- * arrived has been applied here; all that wait share one. The engine's own linearizable reads are
- * not used: they have been seen to return stale values from a leader that was cut off.
+ * Queries, and the reads of the application's own methods. A strict read waits until an entry that
+ * was submitted after it arrived has been applied here; all that wait share one. The engine's own
+ * linearizable reads are not used: they have been seen to return stale values from a leader that
+ * was cut off.
  */
-public final class Reads {
+public final class Reads implements StateReads {
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
 
   private final ReplicatedMachine machine;
-  private final MachineAdapter adapter;
   private final Sequencer sequencer;
   private final Supplier<CompletableFuture<BarrierReply>> leaderBarrier;
   private final ReadThreads threads;
@@ -62,7 +52,7 @@ public final class Reads {
 
   public Reads(
       ReplicatedMachine machine,
-      MachineAdapter adapter,
+      ApplicationAdapter adapter,
       Sequencer sequencer,
       Supplier<CompletableFuture<BarrierReply>> leaderBarrier,
       ReadThreads threads,
@@ -70,70 +60,65 @@ public final class Reads {
       Archive archive) {
     this.queries = new Queries(machine, adapter, queries, archive, sequencer.answered().calls());
     this.machine = machine;
-    this.adapter = adapter;
     this.sequencer = sequencer;
     this.leaderBarrier = leaderBarrier;
     this.threads = threads;
   }
 
-  public void summary(SummaryRequest request, ServerCallStreamObserver<SummaryReply> out) {
-    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
-    Optional<String> fault = CommandShape.checkUser(request.getUser());
-    CompletableFuture<Void> reached =
-        fault.isPresent()
-            ? refused(Refusal.invalid(fault.get()))
-            : reach(request.getConsistency(), request.getMinLogIndex());
+  @Override
+  public <R extends Message> void lookUp(
+      Freshness freshness, MessageLite subject, R kind, StreamObserver<R> out, Read<R> read) {
+    ignoreHangUp(out);
     Identity identity = Authentication.identity();
     ReadCaller caller = ReadCaller.current();
-    answerWhen(
-        threads.point(caller, reached, () -> answer(request.getUser(), identity, caller, out)),
-        SummaryReply.getDefaultInstance(),
-        out);
+    Runnable answer =
+        () -> {
+          require(LargeReplies.refusalBeforeRun(caller.call(), subject));
+          try (StateView view = machine.view()) {
+            read.run(
+                view,
+                identity.in(view),
+                reply -> {
+                  out.onNext(reply);
+                  return true;
+                });
+          }
+          out.onCompleted();
+        };
+    answerWhen(threads.point(caller, reach(freshness), answer), kind, out);
   }
 
-  public void summaries(SummariesRequest request, ServerCallStreamObserver<SummaryReply> out) {
+  @Override
+  public <R extends Message> void scan(
+      Freshness freshness, R kind, StreamObserver<R> out, Read<R> read) {
+    Identity identity = Authentication.identity();
     Readiness readiness =
         new Readiness(
-            out, new StreamLogin(machine, Authentication.identity(), NodeClock.SYSTEM)::revocation);
-    Identity identity = Authentication.identity();
-    answerWhen(
-        threads.scan(
-            ReadCaller.current(),
-            reach(request.getConsistency(), request.getMinLogIndex()),
-            () -> scan(identity, readiness, out)),
-        SummaryReply.getDefaultInstance(),
-        out);
+            (ServerCallStreamObserver<R>) out,
+            new StreamLogin(machine, identity, NodeClock.SYSTEM)::revocation);
+    Runnable answer =
+        () -> {
+          PacedReplies<R> replies = new PacedReplies<>(readiness, out);
+          try (StateView view = machine.view()) {
+            read.run(view, identity.in(view), replies::send);
+          }
+          replies.finish();
+        };
+    answerWhen(threads.scan(ReadCaller.current(), reach(freshness), answer), kind, out);
   }
 
-  /** From this node's state at once, like a watch. */
-  public void priceHistory(PriceHistoryRequest request, ServerCallStreamObserver<LatestQuote> out) {
-    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
-    Identity identity = Authentication.identity();
-    CompletableFuture<Void> checked =
-        SymbolRules.EXCHANGE
-            .check(request.getSymbol())
-            .map(fault -> refused(Refusal.invalid(fault)))
-            .orElseGet(() -> CompletableFuture.completedFuture(null));
-    threads
-        .point(ReadCaller.current(), checked, () -> tellPrices(request.getSymbol(), identity, out))
-        .exceptionally(
-            failure -> {
-              out.onError(Failures.status(failure).asException());
-              return null;
-            });
+  @Override
+  public <R extends Message> void refuse(Refusal refusal, R kind, StreamObserver<R> out) {
+    ignoreHangUp(out);
+    answerWhen(refused(refusal), kind, out);
   }
 
-  private void tellPrices(
-      String symbol, Identity identity, ServerCallStreamObserver<LatestQuote> out) {
-    try (StateView view = machine.view()) {
-      require(identity.in(view).refusal());
-      adapter.priceHistory(view, symbol.toUpperCase(Locale.ROOT)).forEach(out::onNext);
-    }
-    out.onCompleted();
+  private static void ignoreHangUp(StreamObserver<?> out) {
+    ((ServerCallStreamObserver<?>) out).setOnCancelHandler(() -> LOG.debug("a reader hung up"));
   }
 
   public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
-    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    ignoreHangUp(out);
     answerWhen(
         queries
             .answer(request, () -> reach(request.getConsistency(), request.getMinLogIndex()))
@@ -153,7 +138,7 @@ public final class Reads {
 
   /** Turns a read's failure into its reply, or into the call's status if it has none. */
   private <R extends Message> void answerWhen(
-      CompletableFuture<Void> read, R kind, ServerCallStreamObserver<R> out) {
+      CompletableFuture<Void> read, R kind, StreamObserver<R> out) {
     read.whenComplete(
         (ignored, failure) -> {
           if (failure == null) {
@@ -162,6 +147,8 @@ public final class Reads {
           Refusal refusal = Failures.refusal(failure);
           if (refusal == null) {
             LOG.warn("a read failed", failure);
+          }
+          if (refusal == null || kind.getDescriptorForType().findFieldByName("code") == null) {
             out.onError(Failures.status(failure).asException());
           } else {
             out.onNext(Replies.refusedRead(kind, refusal, machine.standing().clusterLife()));
@@ -193,6 +180,10 @@ public final class Reads {
         .dispute()
         .map(dispute -> refused(Refusal.disputed(dispute)))
         .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  private CompletableFuture<Void> reach(Freshness freshness) {
+    return reach(freshness.consistency(), freshness.minLogIndex());
   }
 
   /** Completes when the state here is what the consistency asks for. */
@@ -289,85 +280,31 @@ public final class Reads {
     }
   }
 
-  private void answer(
-      String user,
-      Identity identity,
-      ReadCaller caller,
-      ServerCallStreamObserver<SummaryReply> out) {
-    // Only the user counts: a retry may ask for another log index.
-    require(
-        LargeReplies.refusalBeforeRun(
-            caller.call(), SummaryRequest.newBuilder().setUser(user).build()));
-    try (StateView view = machine.view()) {
-      require(identity.in(view).mayRead(user));
-      Summary summary = adapter.summary(view, user).orElse(null);
-      SummaryReply.Builder reply = marked(view.applied(), ClusterLife.idIn(view));
-      if (summary == null) {
-        reply.setCode(ResultCode.UNKNOWN_USER).setMessage("there is no user " + user);
-      } else {
-        reply.setSummary(summary).setEventCursor(adapter.eventCursor(view));
-        reply.addAllMissingPrices(adapter.missingPrices(view, user));
-      }
-      out.onNext(reply.build());
-    }
-    out.onCompleted();
-  }
-
-  private void scan(
-      Identity identity, Readiness readiness, ServerCallStreamObserver<SummaryReply> out) {
-    try (StateView view = machine.view()) {
-      require(identity.in(view).mayReadAll());
-      SummariesScan scan = new SummariesScan(view, readiness, out);
-      adapter.users(view, scan::visit);
-      scan.finish();
-    }
-  }
-
-  private static SummaryReply.Builder marked(AppliedMark mark, long clusterLife) {
-    return SummaryReply.newBuilder()
-        .setCode(ResultCode.OK)
-        .setLogIndex(mark.index())
-        .setTerm(mark.term())
-        .setLogTimeMillis(mark.logTimeMillis())
-        .setClusterLife(clusterLife);
-  }
-
-  /** One walk over all users, at one log index. */
-  private final class SummariesScan {
-    private final StateView view;
-    private final SummaryReply.Builder reply;
+  /** The replies of one scan, each sent when its caller can take it. */
+  private static final class PacedReplies<R> {
     private final Readiness readiness;
-    private final ServerCallStreamObserver<SummaryReply> out;
-    private boolean anyUser;
-    private boolean stopped;
+    private final StreamObserver<R> out;
+    private boolean isStopped;
 
-    SummariesScan(StateView view, Readiness readiness, ServerCallStreamObserver<SummaryReply> out) {
-      this.view = view;
-      this.reply =
-          marked(view.applied(), ClusterLife.idIn(view)).setEventCursor(adapter.eventCursor(view));
+    PacedReplies(Readiness readiness, StreamObserver<R> out) {
       this.readiness = readiness;
       this.out = out;
     }
 
-    boolean visit(String user) {
-      stopped = !readiness.await();
-      if (!stopped) {
-        anyUser = true;
-        Summary summary = adapter.summary(view, user).orElseThrow();
-        out.onNext(reply.setSummary(summary).build());
+    boolean send(R reply) {
+      isStopped = isStopped || !readiness.await();
+      if (!isStopped) {
+        out.onNext(reply);
       }
-      return !stopped;
+      return !isStopped;
     }
 
     void finish() {
-      if (stopped) {
+      if (isStopped) {
         out.onError(Readiness.stalled().asException());
-        return;
+      } else {
+        out.onCompleted();
       }
-      if (!anyUser) {
-        out.onNext(reply.build());
-      }
-      out.onCompleted();
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.rialto.node.ingress.watch;
 
-import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.raft.StateView;
 import java.util.Optional;
@@ -12,12 +12,12 @@ import java.util.Set;
  */
 final class WatchView {
   private final StateView view;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final long clusterLife;
   private long newsIndex = -1;
-  private Optional<MachineAdapter.News> news = Optional.empty();
+  private Optional<ApplicationAdapter.News> news = Optional.empty();
 
-  WatchView(StateView view, MachineAdapter adapter) {
+  WatchView(StateView view, ApplicationAdapter adapter) {
     this.adapter = adapter;
     this.view = view;
     this.clusterLife = ClusterLife.idIn(view);
@@ -44,7 +44,7 @@ final class WatchView {
    * What has changed behind a log index; empty if that lies too far back. Only the latest answer is
    * kept, since each can be large: ask in the order of the indexes.
    */
-  Optional<MachineAdapter.News> changedBehind(long index) {
+  Optional<ApplicationAdapter.News> changedBehind(long index) {
     if (index != newsIndex) {
       news = adapter.newsBehind(view, index);
       newsIndex = index;
@@ -52,7 +52,7 @@ final class WatchView {
     return news;
   }
 
-  /** As {@link MachineAdapter#tellAll}. */
+  /** As {@link ApplicationAdapter#tellAll}. */
   boolean tellAll(Set<String> users, WatchReplies replies) {
     return adapter.tellAll(view, users, replies);
   }

@@ -2,8 +2,8 @@ package io.rialto.node.ingress.watch;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.ReadCaller;
 import io.rialto.node.ingress.reads.Readiness;
@@ -130,7 +130,7 @@ final class Watcher {
       end(Failures.status(refusal));
       return true;
     }
-    Optional<MachineAdapter.News> news = news(look);
+    Optional<ApplicationAdapter.News> news = news(look);
     WatchReplies replies = new WatchReplies(look, news.isEmpty(), out, mayGoOn);
     boolean isWhole =
         news.isPresent() ? news.get().tell(users, replies) : look.tellAll(users, replies);
@@ -166,7 +166,7 @@ final class Watcher {
   }
 
   /** What the watcher does not know yet; empty if that is everything. */
-  private Optional<MachineAdapter.News> news(WatchView look) {
+  private Optional<ApplicationAdapter.News> news(WatchView look) {
     return wantsEverything(look) ? Optional.empty() : look.changedBehind(index);
   }
 

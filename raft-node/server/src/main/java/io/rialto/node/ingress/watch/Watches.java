@@ -2,8 +2,8 @@ package io.rialto.node.ingress.watch;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
@@ -37,7 +37,7 @@ public final class Watches implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.WATCH_PAUSE_MILLIS);
 
   private final ReplicatedMachine machine;
-  private final MachineAdapter adapter;
+  private final ApplicationAdapter adapter;
   private final Reads reads;
   private final ReadThreads threads;
   private final ScheduledExecutorService looking =
@@ -48,7 +48,7 @@ public final class Watches implements AutoCloseable {
   private boolean isLooking;
 
   public Watches(
-      ReplicatedMachine machine, MachineAdapter adapter, Reads reads, ReadThreads threads) {
+      ReplicatedMachine machine, ApplicationAdapter adapter, Reads reads, ReadThreads threads) {
     this.machine = machine;
     this.adapter = adapter;
     this.reads = reads;

@@ -70,7 +70,7 @@ class MarketOverGrpcTest {
   }
 
   private void simulateMarket() {
-    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.switchToExchangeSymbols();
     node.proxy.source("simulated", "market", List.of());
     node.proxy.beforeSigning(
         quote -> quote.toBuilder().setCryptokey(QuoteText.CONTEST_PREFIX + "key").build());

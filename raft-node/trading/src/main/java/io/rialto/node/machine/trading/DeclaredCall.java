@@ -102,38 +102,38 @@ public final class DeclaredCall<Q extends Message> {
   }
 
   /** The same for a well-formed request. */
-  public Feature feature(ByteString body) {
-    return rule.feature(request(body));
+  public Feature feature(Q request) {
+    return rule.feature(request);
   }
 
   public boolean isForAdministrators() {
     return permission == Permission.ADMINISTRATOR;
   }
 
-  /** As {@link CallRule.OfCommand#symbol}; this and the next three take a well-formed command. */
-  public String symbolOf(ByteString body) {
-    return command().symbol(request(body));
+  /** As {@link CallRule.OfCommand#symbol}; this and the next four take what {@link #parse} gave. */
+  public String symbolOf(Q request) {
+    return command().symbol(request);
   }
 
-  public boolean needsQuote(ByteString body) {
-    return command().needsQuote(request(body));
+  public boolean needsQuote(Q request) {
+    return command().needsQuote(request);
   }
 
-  public boolean isWorthAQuote(ByteString body, String user, StateReader state) {
-    return command().isWorthAQuote(request(body), user, state);
+  public boolean isWorthAQuote(Q request, String user, StateReader state) {
+    return command().isWorthAQuote(request, user, state);
   }
 
-  public boolean isIdTaken(ByteString body, String user, StateReader state) {
-    return command().isIdTaken(request(body), user, state);
+  public boolean isIdTaken(Q request, String user, StateReader state) {
+    return command().isIdTaken(request, user, state);
   }
 
-  public boolean mayAddOrder(ByteString body, String user, StateReader state) {
-    return command().mayAddOrder(request(body), user, state);
+  public boolean mayAddOrder(Q request, String user, StateReader state) {
+    return command().mayAddOrder(request, user, state);
   }
 
   /** Executes and audits a command. */
   Answer execute(Call call, Invocation invocation) {
-    Q request = request(call.body());
+    Q request = rule.requestType().cast(method.parseRequest(call.body()));
     Optional<Answer> decided =
         denial(invocation.caller(), invocation).or(() -> command().decided(request, invocation));
     if (decided.isPresent() && CallReply.in(decided.get()).isRepeat()) {
@@ -186,9 +186,5 @@ public final class DeclaredCall<Q extends Message> {
 
   private CallRule.OfCommand<Q> command() {
     return (CallRule.OfCommand<Q>) rule;
-  }
-
-  private Q request(ByteString body) {
-    return rule.requestType().cast(method.parseRequest(body));
   }
 }

@@ -1,4 +1,4 @@
-package io.rialto.node.ingress.adapter;
+package io.rialto.node.application;
 
 import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.auth.Identity;
@@ -10,7 +10,7 @@ import io.rialto.proto.trading.MachineCall;
  *
  * @param asker as the view knows them
  * @param isLinearizable whether the view has all that was acknowledged before the query
- * @param prefetched what {@link MachineAdapter#whenDue} has given
+ * @param prefetched what {@link ApplicationAdapter#whenDue} has given
  */
 public record AskedQuery(
     MachineCall call,

@@ -1,12 +1,15 @@
-package io.rialto.node.plugged;
+package io.rialto.node;
 
-import io.rialto.logging.Logging;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.application.Application;
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.plugged.CustomApplication;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.TradingApplication;
 import picocli.CommandLine.Option;
 
-/** Which machine a program of the node works with. */
+/** Which state machine a program of the node works with. */
 public final class MachineOption {
 
   @Option(
@@ -22,11 +25,18 @@ public final class MachineOption {
    * since the nodes did that when they rejected the command.
    */
   public static void replayQuietly() {
-    Logging.logOnlyErrorsOf(ServiceCallGuard.class);
+    CustomApplication.logNoFailedRules();
   }
 
   /** Loads it; throws {@link IllegalArgumentException} with a message fit for users. */
+  public Application application() {
+    return named == null
+        ? new TradingApplication(HostedTrading.forThisHeap())
+        : new CustomApplication(Plugged.of(MachineJar.load(named)));
+  }
+
+  /** The same for a program that serves no clients. */
   public HostedMachine blueprint() {
-    return named == null ? HostedTrading.forThisHeap() : Plugged.of(MachineJar.load(named));
+    return application().stateMachine();
   }
 }

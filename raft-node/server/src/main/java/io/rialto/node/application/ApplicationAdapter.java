@@ -1,6 +1,8 @@
-package io.rialto.node.ingress.adapter;
+package io.rialto.node.application;
 
 import com.google.protobuf.ByteString;
+import io.grpc.ServerMethodDefinition;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
@@ -12,22 +14,19 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.node.sequencer.RefusedException;
+import io.rialto.node.sequencer.Request;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.GetSchemaReply;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.FieldNames;
-import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
-import io.rialto.proto.trading.MissingPrice;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
-import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +35,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
-/** What a node's port does otherwise for each machine. Any thread. */
-public interface MachineAdapter {
+/** The half of an {@link Application} that serves clients. Any thread. */
+public interface ApplicationAdapter {
 
   /** What a watcher does not know yet. */
   interface News {
@@ -47,24 +45,22 @@ public interface MachineAdapter {
     /** How many accounts or rows have changed. */
     int count();
 
-    /** As {@link MachineAdapter#tellAll}, of these alone. */
+    /** As {@link ApplicationAdapter#tellAll}, of these alone. */
     boolean tell(Set<String> users, WatchReplies replies);
   }
 
-  /** Writes blocks as {@link MachineAdapter#dump} does, and adds field names. */
+  /** Writes blocks as {@link ApplicationAdapter#dump} does, and adds field names. */
   record NamedDump(FieldNames names, BiConsumer<AuditBlock, AuditXml> writer) {}
 
-  /** Why a command of a sound shape is kept out of the log; null if it is not. */
-  Refusal fault(Command command);
+  /**
+   * Parses and validates a command of a sound shape, once, and decides whether it may go on towards
+   * the log. Must not block.
+   */
+  Verdict admit(Command command, Identity sender);
 
   /** Why a query's schema fingerprint does not fit the code of a view; null if it does. */
   default Refusal schemaFault(ByteString fingerprint, StateView view) {
     return null;
-  }
-
-  /** The digest of the jar that {@link #fault(Command)} checks against from now on, or empty. */
-  default String jarInForce() {
-    return "";
   }
 
   /** That of the jar in force in a view; empty for a built-in state machine. */
@@ -73,18 +69,13 @@ public interface MachineAdapter {
   }
 
   /** What the state machine keeps in the heap without a bound of its own. */
-  default List<HeapShare<Command>> heapShares() {
+  default List<HeapShare<Request>> heapShares() {
     return List.of();
   }
 
   /** An invalid command as earlier code may have applied it; empty if it was never valid. */
   default Optional<MachineCommand> formerlyValid(Command command) {
     return Optional.empty();
-  }
-
-  /** What the sender of a well-formed command is told if it is done; usually empty. */
-  default String warning(Command command, Identity sender) {
-    return "";
   }
 
   /** Why a watch is refused; empty if it is not. */
@@ -151,43 +142,20 @@ public interface MachineAdapter {
     return SettingGate.OPEN;
   }
 
+  /**
+   * The gRPC methods that it answers itself. Each needs a row in the policy table, and is
+   * authorized, forwarded and batched by that row like the node's own.
+   */
+  List<ServerMethodDefinition<?, ?>> methods(StateReads reads, Sequencer sequencer);
+
+  /** Its own metrics. */
+  default List<MeterBinder> metrics(Sequencer sequencer) {
+    return List.of();
+  }
+
   /** Begins the periodic work, which ends with the timer. */
   default void start(Sequencer sequencer, ScheduledExecutorService timer) {}
 
   /** The sequencer has stopped. */
   default void close() {}
-
-  // Every node serves trading's gRPC methods and metrics. Another state machine has nothing to show
-  // there.
-
-  default Optional<Summary> summary(StateView view, String user) {
-    return Optional.empty();
-  }
-
-  /** Why a user's open orders get no prices, as far as this node knows. */
-  default List<MissingPrice> missingPrices(StateView view, String user) {
-    return List.of();
-  }
-
-  /** Where the event feed goes on after summaries out of this view; empty if there is none. */
-  default String eventCursor(StateView view) {
-    return "";
-  }
-
-  /** Visits the users who have a summary, until the visitor returns false. */
-  default void users(StateView view, Predicate<String> visitor) {}
-
-  default List<LatestQuote> priceHistory(StateView view, String symbol) {
-    return List.of();
-  }
-
-  default QuoteFigures quotes() {
-    return QuoteFigures.getDefaultInstance();
-  }
-
-  /** Fails with a {@link Refusal}. */
-  default CompletableFuture<Void> switchToExchangeSymbols(Sequencer sequencer) {
-    return CompletableFuture.failedFuture(
-        new RefusedException(Refusal.invalid("a custom state machine has no stock symbols")));
-  }
 }

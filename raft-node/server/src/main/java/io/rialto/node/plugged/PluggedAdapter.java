@@ -1,11 +1,15 @@
-package io.rialto.node.ingress.adapter;
+package io.rialto.node.plugged;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
+import io.grpc.ServerMethodDefinition;
 import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.ContractFiles;
+import io.rialto.node.application.ApplicationAdapter;
+import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.StateReads;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
@@ -21,22 +25,19 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.CallText;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.PluggedAudit;
-import io.rialto.node.plugged.PluggedCommand;
-import io.rialto.node.plugged.PluggedReply;
-import io.rialto.node.plugged.PluggedRows;
-import io.rialto.node.plugged.Rules;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryCap;
 import io.rialto.node.sequencer.MeasuredCap;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.node.sequencer.Request;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.Verdict;
 import io.rialto.proto.cluster.CompareSchemasReply;
 import io.rialto.proto.cluster.GetSchemaReply;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
@@ -61,11 +62,14 @@ import org.slf4j.LoggerFactory;
  * A machine that is plugged in, at a node's port: only what its contract has gets into the log, and
  * watchers see rows.
  */
-public final class PluggedAdapter implements MachineAdapter {
+final class PluggedAdapter implements ApplicationAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(PluggedAdapter.class);
 
   /** About what a key in a set takes in the heap beyond its characters. */
   private static final int KEY_OVERHEAD_BYTES = 80;
+
+  /** A command whose schema fingerprint fits this jar. */
+  private record Checked(String checkedJar) implements Request {}
 
   private final Plugged plugged;
   private final Map<String, List<PublicKey>> signersByType = new ConcurrentHashMap<>();
@@ -73,7 +77,7 @@ public final class PluggedAdapter implements MachineAdapter {
   /** The rows have this one at least. */
   private volatile int version = 1;
 
-  public PluggedAdapter(Plugged plugged, ReplicatedMachine machine) {
+  PluggedAdapter(Plugged plugged, ReplicatedMachine machine) {
     this.plugged = plugged;
     for (Contract.Method method : plugged.contract().methods()) {
       Descriptor type = method.request().getDescriptorForType();
@@ -88,7 +92,17 @@ public final class PluggedAdapter implements MachineAdapter {
   }
 
   @Override
-  public Refusal fault(Command command) {
+  public Verdict admit(Command command, Identity sender) {
+    // Read before the check, so that a jar which comes during it is noticed.
+    String jar = plugged.jarInForce();
+    Refusal fault = fault(command);
+    if (fault != null) {
+      return fault;
+    }
+    return command.getSchemaFingerprint().isEmpty() ? Request.NONE : new Checked(jar);
+  }
+
+  private Refusal fault(Command command) {
     if (!command.hasCall()) {
       return Refusal.invalid(isNotTrading());
     }
@@ -131,8 +145,8 @@ public final class PluggedAdapter implements MachineAdapter {
   }
 
   @Override
-  public String jarInForce() {
-    return plugged.jarInForce();
+  public List<ServerMethodDefinition<?, ?>> methods(StateReads reads, Sequencer sequencer) {
+    return new NoAccounts(reads).methods();
   }
 
   @Override
@@ -212,6 +226,7 @@ public final class PluggedAdapter implements MachineAdapter {
   public void describe(Standing standing, NodeStatus.Builder status) {
     status
         .setSymbols(Symbols.COURSE)
+        .setQuotes(QuoteFigures.getDefaultInstance())
         .getMachineBuilder()
         .setDigest(standing.codeDigest())
         .setConfiguredDigest(plugged.code().map(Code::digest).orElse(""))

@@ -1,4 +1,4 @@
-package io.rialto.node.ingress.adapter;
+package io.rialto.node.application;
 
 import io.rialto.node.machine.chassis.Standing;
 import java.util.function.Predicate;

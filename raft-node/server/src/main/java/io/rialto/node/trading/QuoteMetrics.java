@@ -1,12 +1,12 @@
-package io.rialto.node.metrics;
+package io.rialto.node.trading;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.ingress.Ingress;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.proto.cluster.QuoteFigures;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Prices that this node asked the quote proxies for, and how old those were that it gave out. */
 final class QuoteMetrics implements MeterBinder {
@@ -41,26 +41,23 @@ final class QuoteMetrics implements MeterBinder {
       Metric.summary(
           "rialto_quote_age_seconds", "Age of the prices that QUOTE returned, by log time.");
 
-  private final Ingress ingress;
+  private final Supplier<QuoteFigures> figures;
+  private final AnswerCounts counts;
 
-  QuoteMetrics(Ingress ingress) {
-    this.ingress = ingress;
+  QuoteMetrics(Supplier<QuoteFigures> figures, AnswerCounts counts) {
+    this.figures = figures;
+    this.counts = counts;
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    RECEIVED.register(registry, () -> quotes().getReceived());
-    FETCHED.register(registry, () -> quotes().getFetched());
-    REFUSED.register(registry, () -> quotes().getRefused());
-    FAILED.register(registry, () -> quotes().getFailed());
-    CLOCKS_APART.register(registry, () -> quotes().getClocksApart());
-    UNCHECKED.register(registry, () -> quotes().getHealth().getUncheckedSymbols());
-    HALTED.register(registry, () -> quotes().getHealth().getHaltedByMove());
-    AnswerCounts counts = ingress.sequencer().answered().counts();
+    RECEIVED.register(registry, () -> figures.get().getReceived());
+    FETCHED.register(registry, () -> figures.get().getFetched());
+    REFUSED.register(registry, () -> figures.get().getRefused());
+    FAILED.register(registry, () -> figures.get().getFailed());
+    CLOCKS_APART.register(registry, () -> figures.get().getClocksApart());
+    UNCHECKED.register(registry, () -> figures.get().getHealth().getUncheckedSymbols());
+    HALTED.register(registry, () -> figures.get().getHealth().getHaltedByMove());
     AGE.register(registry, counts::priced, counts::priceAgeSeconds, TimeUnit.SECONDS);
-  }
-
-  private QuoteFigures quotes() {
-    return ingress.adapter().quotes();
   }
 }

@@ -1,4 +1,4 @@
-package io.rialto.node.ingress.adapter;
+package io.rialto.node.plugged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,21 +9,22 @@ import io.rialto.machine.Context;
 import io.rialto.machine.RowWriter;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.BoardProto.Notes;
 import io.rialto.node.plugged.BoardProto.Prefix;
 import io.rialto.node.plugged.BoardProto.Sponge;
 import io.rialto.node.plugged.BoardProto.Weather;
-import io.rialto.node.plugged.Edition;
-import io.rialto.node.plugged.Plugged;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.OpenSessionRequest;
+import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummariesRequest;
+import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import io.rialto.proto.trading.WatchedRow;
@@ -42,10 +43,24 @@ class PluggedAdapterTest {
   @Test
   void itHasNoSymbolsToSwitch() {
     try (TestNode node = new TestNode(Board.plugged(1), List.of())) {
-      assertThat(node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()))
-          .failsWithin(TestNode.PATIENCE)
-          .withThrowableThat()
-          .withMessageContaining("has no stock symbols");
+      assertThatThrownBy(node::switchToExchangeSymbols)
+          .hasMessage("FAILED_PRECONDITION: a custom state machine has no stock symbols");
+    }
+  }
+
+  @Test
+  void tradingsReadsFindNoAccountAndNoPrice() {
+    try (TestNode node = new TestNode(Board.plugged(1), List.of())) {
+      SummaryReply one = node.calls().summary(SummaryRequest.newBuilder().setUser("ann").build());
+      assertThat(one.getCode()).isEqualTo(ResultCode.UNKNOWN_USER);
+      assertThat(one.getLogIndex()).isPositive();
+      assertThat(node.calls().summaries(SummariesRequest.getDefaultInstance()))
+          .toIterable()
+          .singleElement()
+          .returns(ResultCode.OK, SummaryReply::getCode)
+          .returns(false, SummaryReply::hasSummary);
+      assertThat(node.calls().priceHistory(PriceHistoryRequest.newBuilder().setSymbol("A").build()))
+          .isExhausted();
     }
   }
 
