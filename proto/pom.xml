@@ -59,16 +59,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- No port serves it: see calls.proto. -->
-          <excludes>
-            <exclude>**/TradingCallsGrpc.java</exclude>
-          </excludes>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
       <plugin>
@@ -137,9 +127,6 @@
             <configuration>
               <!-- Most of the comments are protoc's. -->
               <doclint>none</doclint>
-              <sourceFileExcludes>
-                <exclude>**/TradingCallsGrpc.java</exclude>
-              </sourceFileExcludes>
             </configuration>
           </plugin>
         </plugins>

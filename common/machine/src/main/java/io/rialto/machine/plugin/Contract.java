@@ -69,7 +69,7 @@ public final class Contract {
   }
 
   private final String name;
-  private final FileDescriptor schema;
+  private final ServiceDescriptor declaration;
   private final boolean takesLargeRequests;
   private final Map<String, Method> byType = new LinkedHashMap<>();
 
@@ -78,25 +78,27 @@ public final class Contract {
    */
   public Contract(Service service) {
     name = service.contract().getName().toLowerCase(Locale.ROOT);
-    schema = service.contract().getFile();
+    declaration = service.contract();
     takesLargeRequests = service instanceof ServiceV2;
     if (name.equals("trading") || service.version() < 1) {
       throw new IllegalArgumentException(
           "a state machine needs another name than trading, and a version of 1 or more");
     }
-    service
-        .contract()
+    declaration
         .getMethods()
         .forEach(method -> add(method, type -> empty(type, service.getClass().getClassLoader())));
   }
 
-  private Contract(String name, FileDescriptor schema, boolean takesLargeRequests) {
+  private Contract(String name, ServiceDescriptor declaration, boolean takesLargeRequests) {
     this.name = name;
-    this.schema = schema;
+    this.declaration = declaration;
     this.takesLargeRequests = takesLargeRequests;
   }
 
-  /** That of a .proto service alone, whose generated classes are on this class's class path. */
+  /**
+   * That of a .proto service alone, whose generated classes are on this class's class path. A
+   * method that streams its replies is neither a command nor a query, and is left out.
+   */
   public static Contract of(String name, ServiceDescriptor service) {
     return of(name, service, false, type -> empty(type, Contract.class.getClassLoader()));
   }
@@ -106,8 +108,10 @@ public final class Contract {
       ServiceDescriptor service,
       boolean takesLargeRequests,
       Function<Descriptor, Message> empty) {
-    Contract contract = new Contract(name, service.getFile(), takesLargeRequests);
-    service.getMethods().forEach(method -> contract.add(method, empty));
+    Contract contract = new Contract(name, service, takesLargeRequests);
+    service.getMethods().stream()
+        .filter(method -> !method.isServerStreaming())
+        .forEach(method -> contract.add(method, empty));
     return contract;
   }
 
@@ -150,7 +154,12 @@ public final class Contract {
 
   /** The .proto file that declares the service. */
   public FileDescriptor schema() {
-    return schema;
+    return declaration.getFile();
+  }
+
+  /** The service as that file declares it. */
+  public ServiceDescriptor service() {
+    return declaration;
   }
 
   /** Whether requests may have the size of API level 2. */

@@ -52,6 +52,9 @@ public interface ApplicationAdapter {
   /** Writes blocks as {@link ApplicationAdapter#dump} does, and adds field names. */
   record NamedDump(FieldNames names, BiConsumer<AuditBlock, AuditXml> writer) {}
 
+  /** Its commands and queries as ordinary gRPC methods. Asked once. */
+  DeclaredService service();
+
   /**
    * Parses and validates a command of a sound shape, once, and decides whether it may go on towards
    * the log. Must not block.

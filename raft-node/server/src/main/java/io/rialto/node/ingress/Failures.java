@@ -80,7 +80,7 @@ public final class Failures {
   }
 
   /** By the family of the code: rejections, retries and unknown outcomes are never mixed. */
-  private static Status statusOf(ResultCode code) {
+  public static Status statusOf(ResultCode code) {
     if (code == ResultCode.PERMISSION_DENIED) {
       return Status.PERMISSION_DENIED;
     }

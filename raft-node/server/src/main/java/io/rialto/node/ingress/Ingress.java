@@ -138,7 +138,8 @@ public final class Ingress implements AutoCloseable {
         peers,
         access,
         ApplicationMethods.addTo(services, adapter.methods(reads, sequencer)),
-        trading);
+        trading,
+        adapter.service());
   }
 
   /**

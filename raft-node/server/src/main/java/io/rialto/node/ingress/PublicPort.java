@@ -5,14 +5,16 @@ import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.metrics.ConnectionLimit;
 import io.rialto.metrics.GrpcConnections;
 import io.rialto.metrics.ProcessResources;
+import io.rialto.node.application.DeclaredService;
 import io.rialto.node.ingress.auth.AccessControl;
 import io.rialto.node.ingress.batch.BatchService;
 import io.rialto.node.ingress.batch.CommandIntake;
 import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.methods.MethodRegistry;
+import io.rialto.node.ingress.methods.Reflection;
 import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.CountedCall;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
@@ -23,6 +25,7 @@ import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -64,6 +67,7 @@ public final class PublicPort {
           ProcessResources.current()
               .clientConnections(Limits.CLIENT_CONNECTIONS_MAX, Limits.CONNECTION_HEAP_BYTES));
   private final UnsentReplies unsent;
+  private MethodRegistry methods;
   private Server server;
 
   PublicPort(IngressOptions options) {
@@ -95,7 +99,11 @@ public final class PublicPort {
 
   /** Sets what it serves beside health and reflection; once, before the start. */
   void serve(
-      Peers peers, AccessControl access, List<BindableService> services, CommandIntake commands) {
+      Peers peers,
+      AccessControl access,
+      List<BindableService> services,
+      CommandIntake commands,
+      DeclaredService declared) {
     ReplicatedMachine machine = peers.machine();
     Forwarding forwarding = new Forwarding(peers.leaders(), peers.connections());
     machine.onLeadershipChange(now -> callThreads.execute(() -> forwarding.leadershipChanged(now)));
@@ -117,25 +125,28 @@ public final class PublicPort {
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
             .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true);
-    List<ServerServiceDefinition> guarded = services.stream().map(policy::guard).toList();
-    builder.addServices(guarded);
+    List<ServerServiceDefinition> guarded = new ArrayList<>();
+    services.stream().map(policy::guard).forEach(guarded::add);
     Stream.of(
             new BatchService(guarded, policy, commands),
             health.getHealthService(),
-            ProtoReflectionServiceV1.newInstance())
+            Reflection.service())
         .map(policy::guard)
-        .forEach(builder::addService);
-    server = builder.build();
+        .forEach(guarded::add);
+    methods = new MethodRegistry(declared, guarded, refusals, callThreads);
+    server = builder.addServices(guarded).fallbackHandlerRegistry(methods).build();
   }
 
   /** Returns the port that was bound. */
   int start(ScheduledExecutorService timer) throws IOException {
     timer.scheduleWithFixedDelay(unsent::dropStalled, 1, 1, TimeUnit.SECONDS);
+    methods.start(timer);
     return server.start().getPort();
   }
 
   void refuseNewCalls() {
     server.shutdown();
+    methods.close();
   }
 
   /** Gives the calls in progress a while to end. */

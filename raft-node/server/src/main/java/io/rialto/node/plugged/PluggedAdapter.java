@@ -9,6 +9,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.ContractFiles;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.DeclaredService;
 import io.rialto.node.application.StateReads;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
@@ -89,6 +90,11 @@ final class PluggedAdapter implements ApplicationAdapter {
   @Override
   public EntryCap newEntryCap() {
     return new MeasuredCap();
+  }
+
+  @Override
+  public DeclaredService service() {
+    return () -> plugged.inForce().contract().service();
   }
 
   @Override

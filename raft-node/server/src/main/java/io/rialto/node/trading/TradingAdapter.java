@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.application.ApplicationOptions;
 import io.rialto.node.application.AskedQuery;
+import io.rialto.node.application.DeclaredService;
 import io.rialto.node.application.HeapShare;
 import io.rialto.node.application.Prefetched;
 import io.rialto.node.application.StateReads;
@@ -94,6 +95,11 @@ public final class TradingAdapter implements ApplicationAdapter {
   @Override
   public ExternalInput input() {
     return input;
+  }
+
+  @Override
+  public DeclaredService service() {
+    return new TradingCallsService();
   }
 
   @Override

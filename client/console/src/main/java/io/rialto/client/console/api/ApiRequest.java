@@ -8,12 +8,9 @@ import io.rialto.client.console.web.MissingToken;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.trading.Consistency;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +29,6 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
   private static final String KEY = "Idempotency-Key";
   private static final String SENT = "Rialto-Sent-Millis";
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]{1,512})");
-  private static final Pattern KEY_TEXT = Pattern.compile("[ -~]{1,255}");
   private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,17}");
 
   ApiRequest(Request http, ByteString body) {
@@ -122,26 +118,15 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
 
   String idempotencyKey() {
     List<String> keys = http.getHeaders().getValuesList(KEY);
-    if (keys.size() != 1 || !KEY_TEXT.matcher(keys.get(0)).matches()) {
+    if (keys.size() != 1 || !RequestIds.isKey(keys.get(0))) {
       throw new IllegalArgumentException(
           "a command needs one " + KEY + " header of 1 to 255 ASCII characters, such as a UUID");
     }
     return keys.get(0);
   }
 
-  /**
-   * The same on every instance, and in every version of this API. Nodes keep the ids of different
-   * logins apart; the account does so where authentication is disabled.
-   */
   String requestId(String account) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest((account + "\n" + idempotencyKey()).getBytes(StandardCharsets.UTF_8));
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return RequestIds.ofKey(account, idempotencyKey());
   }
 
   /** As {@link #requestId}, where the key is optional. */

@@ -31,7 +31,7 @@ public final class Refusals {
     return new ServerCall.Listener<>() {};
   }
 
-  void count(ResultCode code) {
+  public void count(ResultCode code) {
     int place = CODES.indexOf(code);
     if (place >= 0) {
       counts.incrementAndGet(place);

@@ -8,7 +8,7 @@ import java.io.InputStream;
  * the message that writes itself to the connection: gRPC's own way of doing this wraps it, and then
  * it is copied through two buffers of 8 KB each, however small it is.
  */
-final class UnparsedMessages implements MethodDescriptor.Marshaller<InputStream> {
+public final class UnparsedMessages implements MethodDescriptor.Marshaller<InputStream> {
 
   @Override
   public InputStream stream(InputStream message) {

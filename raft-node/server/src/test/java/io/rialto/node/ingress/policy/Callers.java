@@ -22,13 +22,13 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.concurrent.TimeUnit;
 
 /** Enables authentication on a cluster, and gives channels that carry its users' tokens. */
-final class Callers {
+public final class Callers {
   static final String PASSWORD = "correct horse battery";
 
   final Channel nobody;
-  final Channel root;
+  public final Channel root;
 
-  Callers(Channel leader) {
+  public Callers(Channel leader) {
     nobody = leader;
     CloseRequest close = CloseRequest.newBuilder().setUser("root").setPassword(PASSWORD).build();
     assertThat(access(nobody).close(close).getCode()).isEqualTo(ResultCode.OK);
@@ -49,7 +49,7 @@ final class Callers {
     return trading(caller).openSession(OpenSessionRequest.getDefaultInstance()).getSession();
   }
 
-  static Channel with(String token, Channel channel) {
+  public static Channel with(String token, Channel channel) {
     Metadata header = new Metadata();
     header.put(Authentication.AUTHORIZATION, "Bearer " + token);
     return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(header));
@@ -71,7 +71,7 @@ final class Callers {
   }
 
   /** Makes a user, and logs in. */
-  Channel user(String name, Role role) {
+  public Channel user(String name, Role role) {
     put(PutUserRequest.newBuilder().setUser(name).setIsNew(true).setRole(role));
     String code =
         access(root).makeCode(MakeCodeRequest.newBuilder().setUser(name).build()).getPasswordCode();
