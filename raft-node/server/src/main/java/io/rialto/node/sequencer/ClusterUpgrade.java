@@ -9,6 +9,7 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.raft.ReplicatedMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +29,10 @@ import org.slf4j.LoggerFactory;
  *       none, so there the configured jar is in force, and the raise stores that.
  * </ul>
  */
-final class ClusterUpgrade {
+final class ClusterUpgrade implements EntryContributor {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterUpgrade.class);
 
+  private final ReplicatedMachine replica;
   private final HostedMachine machine;
   private final IncarnationStart incarnation;
   private List<CompletableFuture<Long>> upgrades = new ArrayList<>();
@@ -59,26 +61,23 @@ final class ClusterUpgrade {
 
   private boolean isRaiseDue;
 
-  ClusterUpgrade(HostedMachine machine, IncarnationStart incarnation) {
-    this.machine = machine;
+  ClusterUpgrade(ReplicatedMachine replica, IncarnationStart incarnation) {
+    this.replica = replica;
+    this.machine = replica.blueprint();
     this.incarnation = incarnation;
   }
 
-  /**
-   * This node leads, with all applied that was acknowledged before.
-   *
-   * @param newer the mark of this node's state machine, if the rows have another
-   * @param jar this node's jar, if the rows do not hold it
-   */
-  void elected(Standing state, Optional<MachineMark> newer, Optional<Code> jar) {
+  @Override
+  public void elected(Standing state) {
     boolean logIsEmpty = state.applied().index() == 0;
     int applied = state.rowForm();
-    newerMark = newer;
-    newerJar = jar;
+    newerMark = replica.withMachine(Chassis::newerMark);
+    newerJar = replica.withMachine(Chassis::newerCode);
     // Version 0: an earlier leader did not get to the end of the cluster's first jar.
     isMarkDue = logIsEmpty || state.machine().version() == 0;
-    nextMark = newer.filter(_ -> isMarkDue).orElse(state.machine());
-    upload = jar.filter(_ -> isMarkDue || mustStoreJar(state)).map(JarUpload::new).orElse(null);
+    nextMark = newerMark.filter(_ -> isMarkDue).orElse(state.machine());
+    upload =
+        newerJar.filter(_ -> isMarkDue || mustStoreJar(state)).map(JarUpload::new).orElse(null);
     outdated = state.isOutdated() ? Refusal.outdated(applied) : null;
     isRaiseDue = false;
     isLastPartInFlight = false;
@@ -141,7 +140,8 @@ final class ClusterUpgrade {
   }
 
   /** Says in the entry what its format is. */
-  void mark(EntryBuilder entry) {
+  @Override
+  public void addTo(EntryBuilder entry) {
     if (isRaiseDue) {
       isRaiseDue = false;
       rowForm = Chassis.OLDEST_SERVED_FORM;
@@ -167,11 +167,12 @@ final class ClusterUpgrade {
   }
 
   /**
-   * Whether entries must go one at a time. No part of a jar may follow one that is lost. And the
-   * failure of another entry would end an upgrade whose own entry still commits: this node would
-   * then admit newcomers, and build entries, for the earlier format.
+   * No part of a jar may follow one that is lost. And the failure of another entry would end an
+   * upgrade whose own entry still commits: this node would then admit newcomers, and build entries,
+   * for the earlier format.
    */
-  boolean needsLoneEntries() {
+  @Override
+  public boolean needsLoneEntries() {
     return isRequested() || isSendingJar();
   }
 
@@ -179,8 +180,8 @@ final class ClusterUpgrade {
     return upload != null || isLastPartInFlight;
   }
 
-  /** An entry of this node has been applied. */
-  void applied(EntryResult result) {
+  @Override
+  public void applied(EntryResult result) {
     if (isLastPartInFlight) {
       isLastPartInFlight = false;
       newerJar = Optional.empty();
@@ -200,8 +201,9 @@ final class ClusterUpgrade {
     return !upgrades.isEmpty();
   }
 
-  /** Whoever ordered an upgrade has to ask again: its entry is lost, or was never written. */
-  void lost(RefusedException why) {
+  @Override
+  public void unconfirmed(Refusal refusal) {
+    RefusedException why = new RefusedException(refusal);
     takeUpgrades().forEach(upgraded -> upgraded.completeExceptionally(why));
   }
 

@@ -39,6 +39,7 @@ public final class EntryBuilder {
   private int count;
   private int bytes;
   private boolean hasInput;
+  private boolean takesOperations = true;
 
   EntryBuilder(String server, long stampMillis) {
     entry =
@@ -46,6 +47,19 @@ public final class EntryBuilder {
             .setFormatVersion(TENTH_FORM_VERSION)
             .setServer(server)
             .setStampMillis(stampMillis);
+  }
+
+  long stampMillis() {
+    return entry.getStampMillis();
+  }
+
+  /** The entry must get no operations, and no input for them. */
+  void excludeOperations() {
+    takesOperations = false;
+  }
+
+  boolean takesOperations() {
+    return takesOperations;
   }
 
   boolean isEmpty() {
@@ -90,6 +104,7 @@ public final class EntryBuilder {
 
   /** The entry brings a part of a jar, and must get no operations. */
   void carry(CodePart part) {
+    excludeOperations();
     entry
         .getJarPartBuilder()
         .setDigest(part.digest())

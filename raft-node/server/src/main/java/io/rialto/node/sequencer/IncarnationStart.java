@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * Decides which entry begins a cluster incarnation: the first in an empty log, the first after a
  * recovery, and the one that raises storage format 4. Used by the sequencer's thread.
  */
-public final class IncarnationStart {
+public final class IncarnationStart implements EntryContributor {
   private final RandomGenerator random;
   private final LongSupplier recoveredFor;
   private long drawnId;
@@ -29,8 +29,8 @@ public final class IncarnationStart {
     this.recoveredFor = recoveredFor;
   }
 
-  /** This node leads, with all applied that was acknowledged before. */
-  void elected(Standing state) {
+  @Override
+  public void elected(Standing state) {
     long restored = recoveredFor.getAsLong();
     endsSessions = restored != 0 && state.clusterLife() != restored;
     isDue = state.applied().index() == 0 || endsSessions;
@@ -41,8 +41,8 @@ public final class IncarnationStart {
     isDue = true;
   }
 
-  /** Begins an incarnation with the entry if one is due. */
-  void mark(EntryBuilder entry) {
+  @Override
+  public void addTo(EntryBuilder entry) {
     if (isDue) {
       isDue = false;
       entry.begin(

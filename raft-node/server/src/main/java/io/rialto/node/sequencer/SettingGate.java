@@ -6,14 +6,12 @@ import java.util.function.Supplier;
  * Keeps commands out of the log until the replicated setting that they need is in force. Called on
  * the sequencer's thread.
  */
-public interface SettingGate {
+public interface SettingGate extends EntryContributor {
   SettingGate OPEN = new SettingGate() {};
 
-  /** This node leads, and has applied all that was acknowledged before. */
-  default void elected() {}
-
   /** Puts a change of the setting into the entry, if one is due. */
-  default void mark(EntryBuilder entry) {}
+  @Override
+  default void addTo(EntryBuilder entry) {}
 
   /**
    * Null if the applied state accepts the operation. Otherwise the sequencer asks for the refusal

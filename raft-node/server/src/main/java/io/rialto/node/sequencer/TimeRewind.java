@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +27,14 @@ import org.slf4j.LoggerFactory;
  * dated request id looks new while log time is within a minute of its date. Either matters only
  * once the request id has expired.
  */
-public final class TimeRewind {
+public final class TimeRewind implements EntryContributor {
   private static final Logger LOG = LoggerFactory.getLogger(TimeRewind.class);
 
   private final ReplicatedMachine machine;
   private final Stamps stamps;
   private final EntryAssembly assembly;
   private final ExternalInput input;
+  private final BooleanSupplier isMoreDue;
 
   /** Null unless a rewind is requested. */
   private CompletableFuture<RewindTimeReply> request;
@@ -40,12 +42,20 @@ public final class TimeRewind {
   /** Log time before the entry that asks for the rewind; 0 unless that entry is in flight. */
   private long fromMillis;
 
+  /**
+   * @param isMoreDue whether the state machine has work left that is due at the present log time
+   */
   TimeRewind(
-      ReplicatedMachine machine, Stamps stamps, EntryAssembly assembly, ExternalInput input) {
+      ReplicatedMachine machine,
+      Stamps stamps,
+      EntryAssembly assembly,
+      ExternalInput input,
+      BooleanSupplier isMoreDue) {
     this.machine = machine;
     this.stamps = stamps;
     this.assembly = assembly;
     this.input = input;
+    this.isMoreDue = isMoreDue;
   }
 
   /** The diagnosis for an operator; empty unless log time is too far ahead of the clock. */
@@ -95,13 +105,28 @@ public final class TimeRewind {
     }
   }
 
-  /** Entries then go one at a time and without commands, so none is built for the wrong time. */
   boolean isRequested() {
     return request != null;
   }
 
+  /** Entries go one at a time and without commands, so none is built for the wrong time. */
+  @Override
+  public boolean needsLoneEntries() {
+    return isRequested();
+  }
+
+  @Override
+  public void addTo(EntryBuilder entry) {
+    if (isRequested() && !entry.carriesJar()) {
+      entry.excludeOperations();
+      if (!isMoreDue.getAsBoolean()) {
+        mark(entry, entry.stampMillis());
+      }
+    }
+  }
+
   /** Has the entry ask for the requested rewind, unless its stamp moves log time forward. */
-  void mark(EntryBuilder entry, long stamp) {
+  private void mark(EntryBuilder entry, long stamp) {
     if (assembly.logTimeAt(stamp) > stamp) {
       fromMillis = assembly.logTimeAt(stamp);
       entry.rewindTime();
@@ -110,8 +135,9 @@ public final class TimeRewind {
     }
   }
 
-  /** An entry of this node has been applied. While work is due, the next entry asks again. */
-  void applied(EntryResult result) {
+  /** While work is due, the next entry asks again. */
+  @Override
+  public void applied(EntryResult result) {
     if (fromMillis == 0) {
       return;
     }
@@ -136,8 +162,18 @@ public final class TimeRewind {
     fromMillis = 0;
   }
 
+  @Override
+  public void unconfirmed(Refusal refusal) {
+    fail(refusal);
+  }
+
+  @Override
+  public void dropWaiting(Refusal refusal) {
+    fail(refusal);
+  }
+
   /** Ends the request, if there is one. */
-  void fail(Refusal refusal) {
+  private void fail(Refusal refusal) {
     if (isRequested()) {
       refuse(request, refusal);
     }

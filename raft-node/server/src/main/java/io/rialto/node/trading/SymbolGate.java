@@ -1,6 +1,7 @@
 package io.rialto.node.trading;
 
 import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.EntryBuilder;
@@ -30,8 +31,8 @@ final class SymbolGate implements SettingGate {
   }
 
   @Override
-  public void elected() {
-    isSwitchDue = atBootstrap == SymbolRules.EXCHANGE && machine.standing().applied().index() == 0;
+  public void elected(Standing state) {
+    isSwitchDue = atBootstrap == SymbolRules.EXCHANGE && state.applied().index() == 0;
   }
 
   private boolean isExchange() {
@@ -51,7 +52,7 @@ final class SymbolGate implements SettingGate {
   }
 
   @Override
-  public void mark(EntryBuilder entry) {
+  public void addTo(EntryBuilder entry) {
     if (isSwitchDue) {
       isSwitchDue = false;
       entry.input(0).setExchangeSymbols(true);

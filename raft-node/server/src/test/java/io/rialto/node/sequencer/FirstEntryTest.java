@@ -46,7 +46,7 @@ class FirstEntryTest {
   private long incarnationOfAnAttempt() {
     EntryBuilder entry = new EntryBuilder("n1", 0);
     start.elected(EMPTY);
-    start.mark(entry);
+    start.addTo(entry);
     return entry.build().getLife().getId();
   }
 }
