@@ -20,8 +20,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides under which id and addresses a node with {@code --join} starts, and stores them. While
- * its {@link JoinMark} allows a change, a start completes whatever a crash has left half written.
+ * Decides under which id and addresses a node with {@code --join} starts, and stores them.
+ *
+ * <p>A join has these states. A reply may be lost, so the directory alone says which one holds.
+ *
+ * <ul>
+ *   <li><b>Empty.</b> The node asks a member for its id and the cluster's members, with {@code
+ *       --wait-for-cluster} until one answers. Nothing is stored, so after a crash it asks again.
+ *       An answer leads to <i>provisional</i>.
+ *   <li><b>Provisional.</b> The directory gets the file {@code JOINING} ({@link JoinMark}), then
+ *       its {@link Identity}, then the {@link JoinRecord}, and has no log entry. The node takes a
+ *       vote floor, starts Ratis, and asks the leader to admit it ({@code JoinRequester}). A start
+ *       after a crash completes what is half written, and takes a new floor. It asks a member again
+ *       if the options name another id or address, or if the leader has refused the id, which
+ *       {@code JOINING} records ({@code IdChange}). The first stored entry or snapshot leads to
+ *       <i>learner</i>.
+ *   <li><b>Learner.</b> The id and addresses are final. {@code JOINING} is deleted before the node
+ *       reports an applied entry, so that they stay final even if the log is lost. After a crash
+ *       the node goes on with its log and its floor, and asks the leader again. Once it has caught
+ *       up, the leader's change of the configuration leads to <i>voter</i>.
+ *   <li><b>Voter.</b> The configuration in its log gives it a vote, and it stops asking. It
+ *       restarts like any member, with the {@link JoinRecord} in place of {@code --members}.
+ * </ul>
+ *
+ * <p>A read replica takes no floor and never becomes a voter. {@code ReplicaRequester} asks for it,
+ * and its file {@code admission} also ends the provisional state.
  */
 final class JoinStart {
   private static final Logger LOG = LoggerFactory.getLogger(JoinStart.class);

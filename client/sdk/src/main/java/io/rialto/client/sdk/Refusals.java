@@ -7,7 +7,22 @@ import java.util.function.BiConsumer;
 
 /**
  * What a session's commands do after a leader has told them to wait, for a rate limit, a price or
- * room: when they are sent again, and when it is too late for that. Loop thread only.
+ * room. Loop thread only. Such a command goes through these of its {@link PendingCommand.State}s:
+ *
+ * <ul>
+ *   <li>{@code OUTSTANDING}, until it is {@link #refused}. A rate limit pauses the {@link Throttle}
+ *       and leaves the command {@code BLOCKED}. Any other cause makes it {@code DELAYED}.
+ *   <li>{@code DELAYED}, for the time that the leader has named or a backoff; then {@code BLOCKED}.
+ *   <li>{@code BLOCKED}, until its user's earlier commands let it follow; then {@code READY}.
+ *   <li>{@code READY}, until it is next in the queue and {@link #admits} decides. It is {@code
+ *       FINISHED} if it is too late, {@code THROTTLED} if a throttle holds it, and otherwise {@code
+ *       OUTSTANDING} again.
+ *   <li>{@code THROTTLED}, until its turn makes it {@code BLOCKED}, or it is too late and {@code
+ *       FINISHED}.
+ * </ul>
+ *
+ * <p>It is too late once no more than {@link Pace#reserve} is left before the deadline. That never
+ * holds for a command whose outcome is unknown already, which tries until its deadline.
  */
 final class Refusals {
   private static final String KIND = "session";

@@ -8,13 +8,22 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The calls that wait for one rate limit of one login. It exists from a refusal until no call waits
- * any more. Loop thread only.
+ * The calls that wait for one rate limit of one login. Loop thread only.
  *
- * <p>After the time that the node has named, one call tries. Each call that passes lets more go, as
- * in TCP's slow start, so that a high limit is used in full; the next refusal starts again from
- * one. Kinds of calls take turns, so that a cancel does not wait behind all orders. Within a kind,
- * the oldest call is first.
+ * <ul>
+ *   <li><b>Paused.</b> A throttle begins here, and every refusal leads here. No call is admitted.
+ *       When the time that the latest refusal has named is over, it is <i>admitting</i>, with one
+ *       permit.
+ *   <li><b>Admitting.</b> Each call that is admitted uses a permit. Those that pass add more, as in
+ *       TCP's slow start, so that a high limit is used in full. If nothing happens for {@link
+ *       #STALL_MILLIS}, it adds permits for the calls that wait, or is <i>ended</i> if there is
+ *       none.
+ *   <li><b>Ended.</b> {@link Throttles} has dropped it, so calls go freely. The next refusal makes
+ *       a new one.
+ * </ul>
+ *
+ * <p>Kinds of calls take turns, so that a cancel does not wait behind all orders. Within a kind,
+ * the oldest call is first. A call leaves the queue when it is too late for another attempt.
  */
 final class Throttle {
   static final long TICK_MILLIS = 100;

@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
 
 /**
  * Has the cluster take this node in: asks the leader, whoever that is at the moment, until this
- * node is a member.
+ * node is a voter. {@code JoinStart} lists the states of a join.
  */
 public final class JoinRequester implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JoinRequester.class);

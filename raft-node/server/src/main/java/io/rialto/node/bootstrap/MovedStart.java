@@ -28,6 +28,38 @@ import org.slf4j.LoggerFactory;
  * empty one does. Only in a renumbering, which has no leader, it starts without one, and only on
  * the directory of a clean stop. docs/operating/members.md has the operator's side.
  *
+ * <h2>The states of a voter's directory</h2>
+ *
+ * <ul>
+ *   <li><b>At home.</b> The file {@code addresses} ({@link Moves}) has the moves that the node
+ *       knows, and its home: the addresses at which the directory last took part. A start there is
+ *       an ordinary one, also after a crash. A start at another Raft address leads to
+ *       <i>waiting</i>. So does one with a move of its own that names another address or asks for a
+ *       floor that it has not taken, or with that file damaged or lost. If the running node hears
+ *       of such a move, it is <i>left behind</i>.
+ *   <li><b>Waiting.</b> Ratis does not run, so the node neither votes nor stands for election. Its
+ *       Raft port accepts connections and closes them, so that voters can test whether they reach
+ *       it. It stores the moves that it hears of, but no new home, so after a crash it waits again.
+ *       A leader whose status has the node at this address leads to <i>taking a floor</i>. The
+ *       other ways out are under "Without a leader".
+ *   <li><b>Taking a floor.</b> The node has the leader commit a {@link Barrier}, an entry that the
+ *       node has no part in. It stores that as its vote floor in {@code LOG_INCOMPLETE}, announces
+ *       it, and only then stores its new home. A failure or a crash before that leads back to
+ *       <i>waiting</i> and to another barrier; the higher floor stays. Afterwards it is <i>at
+ *       home</i>, and starts Ratis.
+ *   <li><b>Left behind.</b> The node has stored the move, and exits with code 20. Its old options
+ *       are refused from then on. A start with {@code --move-to} leads to <i>waiting</i>.
+ * </ul>
+ *
+ * <p>While the node waits, the operator asks for the move. The leader ({@code MoveCalls}) refuses
+ * if another process answers as that member, if the node at the new address has another id, cluster
+ * or incarnation, or if a running voter cannot connect to it. Otherwise the other voters commit the
+ * move as an ordinary log entry; the Raft configuration does not change. Every node that learns of
+ * it stores it, connects to the new address, and ignores any reply from the old one. It learns from
+ * its log and from every Raft request ({@code MoveGossip}), so a node that was down, or joins
+ * later, has the move before it handles its first request. A node without a leader also asks the
+ * others.
+ *
  * <h2>What can go wrong</h2>
  *
  * <p>A move gives a member new addresses, and keeps its id and its data. The leader can rule out
@@ -37,36 +69,15 @@ import org.slf4j.LoggerFactory;
  * other voters first agree to ignore the old address, and the new process is treated like a node
  * that has lost its disk.
  *
- * <h2>The steps</h2>
- *
- * <ol>
- *   <li>The node starts at the new address. {@link Moves} says that its directory last took part
- *       elsewhere, so it does not start Ratis, and neither votes nor stands for election. Its Raft
- *       port accepts connections and closes them, so that voters can test whether they reach it.
- *   <li>The operator asks for the move. The leader ({@code MoveCalls}) refuses if another process
- *       answers as that member, if the node at the new address has another id, cluster or
- *       incarnation, or if a running voter cannot connect to it.
- *   <li>The other voters commit the move as an ordinary log entry. The voters stay the same, so the
- *       Raft configuration does not change.
- *   <li>Every node that learns of the move stores it, connects to the new address, and ignores any
- *       reply from the old one. It learns from its log and from every Raft request ({@code
- *       MoveGossip}), so a node that was down, or joins later, has the move before it handles its
- *       first request. A node without a leader also asks the others.
- *   <li>Once the leader's status shows the move, the node has the leader commit a {@link Barrier},
- *       an entry that the node has no part in. It stores that as its vote floor, announces it, and
- *       starts Ratis.
- * </ol>
- *
  * <h2>Why it is safe</h2>
  *
  * <p>The leader writes the barrier after it has stopped using the old address, and commits it while
  * Ratis does not run at the new one. So a quorum without the member has the barrier, and each of
  * those nodes knows the move. The old process gets no further entry from them, so its log ends
  * below the barrier. It cannot be elected, and its vote cannot elect a node that lacks the barrier.
- * When it hears of the move it exits with code 20, and its directory then starts only with {@code
- * --move-to}. A stale copy votes for no log that ends below the barrier, and every log that reaches
- * the barrier holds all that the member has acknowledged. That is the argument for a rebuilt node
- * in docs/concepts/vote-floor.md.
+ * A stale copy votes for no log that ends below the barrier, and every log that reaches the barrier
+ * holds all that the member has acknowledged. That is the argument for a rebuilt node in
+ * docs/concepts/vote-floor.md.
  *
  * <p>The floors that the member has announced at its former address count at the new one too. A
  * move belongs to one cluster id and incarnation, so a restore or a recovery forgets all moves.
@@ -109,9 +120,8 @@ import org.slf4j.LoggerFactory;
  *       reaches the first.
  * </ul>
  *
- * <p>A node whose record of moves is damaged or lost may have forgotten some. It waits like one
- * that has moved, and learns them again. If it has moved itself, its log names the {@code
- * --move-to} with which to start it once.
+ * <p>A node whose record of moves is damaged or lost learns them again while it waits. If it has
+ * moved itself, its log names the {@code --move-to} with which to start it once.
  */
 public final class MovedStart implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MovedStart.class);

@@ -38,15 +38,33 @@ import org.slf4j.LoggerFactory;
  * reaches the floor, the node does not stand, votes for no log below it, and follows no leader of
  * an earlier term. docs/concepts/vote-floor.md says why that is safe. Thread-safe.
  *
- * <p>A node that starts empty is given its floor, which never drops. That of a lost tail starts
- * above all entries of the node's term. It drops to the last entry of a current leader, or, if all
- * voters answer, of the most complete log: what none of them holds cannot be recovered. The idea is
- * that of Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018): a
- * torn write and a corrupted entry look alike locally, so the other nodes decide.
+ * <p>The file {@code LOG_INCOMPLETE} ({@link FloorMark}) holds the state. A floor is stored before
+ * Ratis starts, and a running node can only lose it.
  *
- * <p>If a node's tail is torn while it catches up after a rebuild, both floors apply. A floor
- * protects an id, so nobody else may answer under it: a node refuses Raft requests that name
- * another node, and ignores replies from one that it did not address.
+ * <ul>
+ *   <li><b>No floor.</b> There is no file, and the node votes as Raft says. A start that is empty,
+ *       follows a rebuild or is at a new address leads to <i>given floor</i> ({@link #set}, {@link
+ *       #raise}), unless it founds or renumbers the cluster or moves its only voter. One that finds
+ *       the log's tail lost, or the record of announced floors damaged, leads to <i>lost tail</i>.
+ *   <li><b>Given floor.</b> The file has the floor's term and index, and the lowest term in which
+ *       the node may start. The floor never drops, and is the same after a crash, except that a
+ *       node which is still without a log may take a new one. When the durable log or a snapshot
+ *       reaches it, the file is deleted, which leads to <i>no floor</i>.
+ *   <li><b>Lost tail.</b> The file says only what was found. The floor starts above all entries of
+ *       the node's term. It drops to the last entry of a current leader, or, if all voters answer
+ *       that {@link #riskDataLossWithout} does not name, of the most complete log: what none of
+ *       them holds cannot be recovered. That is not stored, so after a crash it starts above the
+ *       node's term again. It ends like a given floor.
+ *   <li><b>Both,</b> as when the tail is torn while the node catches up after a rebuild. The file
+ *       has a line for each, the higher floor applies, and both end when the log reaches that.
+ * </ul>
+ *
+ * <p>The floor of a lost tail follows Alagappan et al., "Protocol-Aware Recovery for
+ * Consensus-Based Storage" (FAST 2018): a torn write and a corrupted entry look alike locally, so
+ * the other nodes decide.
+ *
+ * <p>A floor protects an id, so nobody else may answer under it: a node refuses Raft requests that
+ * name another node, and ignores replies from one that it did not address.
  */
 public final class VoteFloor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFloor.class);
