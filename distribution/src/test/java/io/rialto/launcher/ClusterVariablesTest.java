@@ -114,6 +114,7 @@ class ClusterVariablesTest {
         "quote alice ABC",
         "login root",
         "reset alice",
+        "dumplog file",
         "ranking --final --leave-out=alice",
         "cluster symbols EXCHANGE",
         "cluster remove n2",

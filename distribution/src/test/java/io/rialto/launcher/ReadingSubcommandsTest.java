@@ -3,29 +3,18 @@ package io.rialto.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.cli.ReadingSubcommands;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class ReadingSubcommandsTest {
-  @Test
-  void everyListedNameIsASubcommand() {
-    CommandLine all = RialtoMain.commandLine();
-    for (String name : ReadingSubcommands.NAMES) {
-      CommandLine line = all;
-      for (String word : name.split(" ", -1)) {
-        line = line.getSubcommands().get(word);
-        assertThat(line).as(name).isNotNull();
-      }
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({
     "summary --all, true",
     "orders list ann, true",
     "cluster status, true",
+    "cluster symbols, true",
+    "dumplog file, true",
     "add --help, true",
     "add ann 5, false",
     "cluster down, false",

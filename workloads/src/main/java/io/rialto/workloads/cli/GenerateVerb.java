@@ -1,6 +1,7 @@
 package io.rialto.workloads.cli;
 
 import io.rialto.client.cli.OutputFile;
+import io.rialto.client.cli.ReadOnly;
 import io.rialto.workloads.GeneratorOptions;
 import io.rialto.workloads.WorkloadGenerator;
 import io.rialto.workloads.WorkloadLimits;
@@ -30,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:written", "1:the file could not be written", "2:invalid options"})
+@ReadOnly
 final class GenerateVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

@@ -1,6 +1,7 @@
 package io.rialto.chaos.check;
 
 import io.rialto.client.cli.MachineChoice;
+import io.rialto.client.cli.ReadOnly;
 import io.rialto.client.cli.Reason;
 import io.rialto.machine.plugin.MachineJar;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
       "2:invalid options, or no readable history",
       "3:unknown: no violation was found, but the check is incomplete or the coverage has a gap; this is not a pass"
     })
+@ReadOnly
 public final class CheckVerb implements Callable<Integer> {
 
   private static final int PASSED = 0;

@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.Programs;
 import io.rialto.admin.cluster.WorkerJvm;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterPlace;
+import io.rialto.client.cli.IgnoresClusterVariables;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.PasswordOptions;
 import io.rialto.client.cli.Reason;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Spec;
           + " writable; with --verify, the directory is damaged",
       "2:invalid options"
     })
+@IgnoresClusterVariables(with = "--verify")
 public final class BackupVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

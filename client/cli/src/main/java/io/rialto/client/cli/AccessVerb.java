@@ -64,6 +64,7 @@ final class AccessVerb implements Runnable {
   @Command(
       name = "show",
       description = "Shows whether authentication is enabled, and who you are logged in as.")
+  @ReadOnly
   static final class Show extends AccessCall implements Callable<Integer> {
     @Override
     public Integer call() {

@@ -247,6 +247,7 @@ abstract class ActionVerb extends CallVerb.WithClientId {
       name = "actions",
       description =
           "Lists splits, settlements and resets, newest first. Requires the administrator role.")
+  @ReadOnly
   static final class ListActions extends CallVerb.Paged {
     @Override
     int run(RialtoClient client) {

@@ -131,6 +131,7 @@ final class ArchiveVerb implements Runnable {
             + "missing, a voter reports a fault, or the current store lies inside that folder. "
             + "Operators may run it."
       })
+  @ReadOnly
   static final class Status extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print the status as one JSON object.")
     private boolean json;
@@ -156,6 +157,7 @@ final class ArchiveVerb implements Runnable {
   @Command(
       name = "list",
       description = "Prints the key of each object that this cluster refers to, oldest first.")
+  @ReadOnly
   static final class ListObjects extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object, with ranges, sizes and hashes.")
     private boolean json;
@@ -225,6 +227,7 @@ final class ArchiveVerb implements Runnable {
         "While the archive moves to another store, it lists the objects that only an "
             + "earlier store holds."
       })
+  @ReadOnly
   static final class Verify extends AccessCall implements Callable<Integer> {
     @Override
     public Integer call() {

@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
             + " those of the final ranking once it is stored. Ranks are those among all"
             + " accounts, also for one group. A reset erases the count of trades, so save the"
             + " list before it.")
+@ReadOnly
 final class ClassListVerb extends CallVerb {
   private static final List<String> HEADINGS =
       List.of(

@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -20,51 +20,11 @@ import picocli.CommandLine.ParameterException;
  * names no cluster itself.
  *
  * <p>A variable outlasts the task for which it was exported. Where a local cluster exists too, the
- * user could mean either, so only a subcommand that is known to change nothing goes ahead.
+ * user could mean either, so only a subcommand that is {@link ReadOnly} goes ahead.
  */
 public final class ClusterVariables {
   private static final String ENDPOINTS = "RIALTO_ENDPOINTS";
   private static final String TLS = "RIALTO_TLS";
-
-  /** Servers, and subcommands that make a cluster of their own or can only read a local one. */
-  private static final Set<String> IGNORING =
-      Set.of("console", "chaos", "cluster up", "cluster recover", "cluster log");
-
-  /** The subcommands that change nothing, unless {@link #WRITING} has one of their arguments. */
-  private static final Set<String> READING =
-      Set.of(
-          "access show",
-          "actions",
-          "archive list",
-          "archive status",
-          "archive verify",
-          "class list",
-          "cluster status",
-          "cluster symbols",
-          "companies",
-          "events",
-          "halts",
-          "invitations list",
-          "keys list",
-          "orders export",
-          "orders list",
-          "orders show",
-          "portfolio",
-          "price",
-          "prices",
-          "ranking",
-          "rules show",
-          "summary",
-          "tiers show",
-          "transfers list",
-          "users list",
-          "users log",
-          "watch");
-
-  private static final Map<String, List<String>> WRITING =
-      Map.of(
-          "cluster symbols", List.of("exchange"),
-          "ranking", List.of("--price", "--accept", "--leave-out", "--put-back"));
 
   private static final List<String> HELP = List.of("--help", "-h", "--version", "-V");
 
@@ -103,7 +63,7 @@ public final class ClusterVariables {
     }
     line.getSubcommands().values().forEach(this::applyTo);
     CommandSpec spec = line.getCommandSpec();
-    if (spec.findOption("--cluster") != null && !IGNORING.contains(name(spec))) {
+    if (spec.findOption("--cluster") != null) {
       // By then picocli has expanded the option files, which may name a cluster too.
       spec.preprocessor(
           (remaining, command, argument, notes) -> {
@@ -118,10 +78,9 @@ public final class ClusterVariables {
   }
 
   private List<String> optionsFor(CommandSpec spec, List<String> words) {
-    boolean needsNoCluster =
-        HELP.stream().anyMatch(words::contains)
-            || (name(spec).equals("backup") && words.contains("--verify"));
-    if (needsNoCluster || has(words, "--cluster")) {
+    if (HELP.stream().anyMatch(words::contains)
+        || ignores(spec, words)
+        || has(words, "--cluster")) {
       return List.of();
     }
     boolean isRemote = spec.findOption("--endpoints") != null;
@@ -136,6 +95,12 @@ public final class ClusterVariables {
       options.add("--tls=" + tls);
     }
     return List.copyOf(options);
+  }
+
+  private static boolean ignores(CommandSpec spec, List<String> words) {
+    return declared(spec, IgnoresClusterVariables.class)
+        .filter(ignores -> ignores.with().isEmpty() || words.contains(ignores.with()))
+        .isPresent();
   }
 
   /** The two variables describe one cluster, so its CA is not used for other nodes. */
@@ -179,8 +144,14 @@ public final class ClusterVariables {
     if (spec.userObject() instanceof MachineVerb method) {
       return method.isQuery();
     }
-    return READING.contains(name(spec))
-        && WRITING.getOrDefault(name(spec), List.of()).stream().noneMatch(word -> has(words, word));
+    return declared(spec, ReadOnly.class)
+        .filter(reads -> !reads.isAudited())
+        .filter(reads -> Arrays.stream(reads.unless()).noneMatch(word -> has(words, word)))
+        .isPresent();
+  }
+
+  private static <A extends Annotation> Optional<A> declared(CommandSpec spec, Class<A> type) {
+    return Optional.ofNullable(spec.userObject()).map(own -> own.getClass().getAnnotation(type));
   }
 
   private Optional<Path> localCluster(CommandSpec spec) {

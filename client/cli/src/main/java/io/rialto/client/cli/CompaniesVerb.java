@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Finds companies by name or ticker, or lists the market. Without TEXT, it lists the"
             + " shipped companies by sector, with the prices that are known without a fetch.")
+@ReadOnly
 final class CompaniesVerb extends CallVerb {
   @Parameters(
       paramLabel = "TEXT",

@@ -38,6 +38,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
       "With --json, prints one object: file, user, logIndex, bytes, deletedUpToLogIndex, and the command's"
           + " reply (null with --up-to)."
     })
+@ReadOnly(isAudited = true)
 final class DumplogVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Prints the changes of orders, cash and shares, oldest first. It ends with the cursor"
             + " to continue from. At a gap in the feed it exits with code 1.")
+@ReadOnly
 final class EventsVerb extends CallVerb {
   private static final int PAGE_EVENTS = 1_000;
   private static final int WAIT_MILLIS = 3_000;

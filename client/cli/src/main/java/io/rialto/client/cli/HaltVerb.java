@@ -71,6 +71,7 @@ abstract class HaltVerb extends CallVerb {
   }
 
   @Command(name = "halts", description = "Lists the halted symbols.")
+  @ReadOnly
   static final class ListHalts extends CallVerb.Paged {
     @Override
     int run(RialtoClient client) {

@@ -107,6 +107,7 @@ final class InvitationsVerb implements Runnable {
   }
 
   @Command(name = "list", description = "Lists the invitations, newest first.")
+  @ReadOnly
   static final class Show extends KeysVerb.KeyCall {
     @Override
     public Integer call() {

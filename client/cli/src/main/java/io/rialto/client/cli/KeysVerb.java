@@ -107,6 +107,7 @@ final class KeysVerb implements Runnable {
   }
 
   @Command(name = "list", description = "Lists the valid keys.")
+  @ReadOnly
   static final class Show extends KeyCall {
     @Option(names = "--user", paramLabel = "USER", description = OWNER)
     private String owner = "";

@@ -106,6 +106,7 @@ final class OrdersVerb {
   }
 
   @Command(name = "list", description = "Lists an account's orders, newest first.")
+  @ReadOnly
   static final class ListOrders extends CallVerb.Listing {
     @Option(
         names = "--status",
@@ -140,6 +141,7 @@ final class OrdersVerb {
       description =
           "Prints all accounts' trades, splits, settlements and resets as CSV. Requires the"
               + " administrator role.")
+  @ReadOnly
   static final class Export extends ExportVerb {
     @Override
     int run(RialtoClient client) {
@@ -148,6 +150,7 @@ final class OrdersVerb {
   }
 
   @Command(name = "show", description = "Shows one order, with its status and its fill.")
+  @ReadOnly
   static final class Show extends CallVerb {
     @Parameters(
         paramLabel = "ID",

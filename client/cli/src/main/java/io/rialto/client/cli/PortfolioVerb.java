@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "portfolio",
     description = "Shows an account's value, profit, return and positions, at fresh prices.")
+@ReadOnly
 final class PortfolioVerb extends ExportVerb {
   @Parameters(paramLabel = "USER", arity = "0..1", description = "The account's user.")
   private String user;

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Shows a symbol's latest replicated price, however old. Unlike quote, it fetches and"
             + " logs nothing.")
+@ReadOnly
 final class PriceVerb extends CallVerb {
   @Parameters(paramLabel = "SYMBOL", description = "The stock symbol.")
   private String symbol;

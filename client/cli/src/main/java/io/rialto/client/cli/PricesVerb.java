@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Shows a symbol's prices over a day, a week or a month. It fetches no quote and logs"
             + " nothing. The text has at most 30 points, and --json has all.")
+@ReadOnly
 final class PricesVerb extends CallVerb {
   @Parameters(paramLabel = "SYMBOL", description = "The stock symbol.")
   private String symbol;

@@ -21,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "ranking",
     description = "Ranks all accounts by return, at one log index and at fresh prices.")
+@ReadOnly(unless = {"--price", "--accept", "--leave-out", "--put-back"})
 final class RankingVerb extends CallVerb {
   @Mixin ChangeOptions change;
 

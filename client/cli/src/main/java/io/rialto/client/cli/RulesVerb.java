@@ -30,6 +30,7 @@ final class RulesVerb {
   }
 
   @Command(name = "show", description = "Shows the cluster's trading settings.")
+  @ReadOnly
   static final class Show extends CallVerb {
     @Override
     int run(RialtoClient client) {

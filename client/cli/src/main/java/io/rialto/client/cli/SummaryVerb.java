@@ -30,6 +30,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
           + " available, reserved, holdings, pendingBuys, pendingSells, buyTriggers,"
           + " sellTriggers, transactions, cursor."
     })
+@ReadOnly
 final class SummaryVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

@@ -128,6 +128,7 @@ final class TiersVerb implements Runnable {
   }
 
   @Command(name = "show", description = "Shows the limits of both tiers.")
+  @ReadOnly
   static final class Show extends AccessCall implements Callable<Integer> {
     private static final String LINE = "%-8s %-8s %-11s %-10s %s";
 

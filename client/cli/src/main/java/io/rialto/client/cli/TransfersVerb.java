@@ -74,6 +74,7 @@ final class TransfersVerb {
   }
 
   @Command(name = "list", description = "Lists an account's transfers, newest first.")
+  @ReadOnly
   static final class ListTransfers extends CallVerb.Listing {
     @Override
     int run(RialtoClient client) {

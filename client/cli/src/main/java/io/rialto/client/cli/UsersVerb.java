@@ -199,6 +199,7 @@ final class UsersVerb implements Runnable {
   }
 
   @Command(name = "list", description = "Lists all users.")
+  @ReadOnly
   static final class Listing extends AccessCall implements Callable<Integer> {
     private static final String LINE = "%-24s %-14s %-8s %-12s %s";
 
@@ -242,6 +243,7 @@ final class UsersVerb implements Runnable {
           created, used or revoked invitations, cards, login links and API keys. A call that is \
           refused for lack of rights is in neither log.\
           """)
+  @ReadOnly
   static final class Log extends AccessCall implements Callable<Integer> {
 
     @Option(

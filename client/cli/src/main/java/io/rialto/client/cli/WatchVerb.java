@@ -31,6 +31,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
           + " failures, and is not recorded in the audit log.",
       "With --json, prints one object per line in the format of summary."
     })
+@ReadOnly
 final class WatchVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Home;
+import io.rialto.client.cli.IgnoresClusterVariables;
 import io.rialto.client.cli.JarSchema;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.console.access.AccessCalls;
@@ -98,6 +99,7 @@ import picocli.CommandLine.Spec;
         public key, so add the hosts again when that changes. Behind one, the host must trust the \
         proxy's certificate; set CURL_CA_BUNDLE for a private CA.\
         """)
+@IgnoresClusterVariables
 public final class ConsoleVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;

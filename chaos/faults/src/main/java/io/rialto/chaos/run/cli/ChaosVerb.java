@@ -14,6 +14,7 @@ import io.rialto.chaos.run.ChaosRun;
 import io.rialto.chaos.run.GeneratorException;
 import io.rialto.chaos.run.Scenario;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.IgnoresClusterVariables;
 import io.rialto.client.cli.Json;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.OutputFile;
@@ -64,6 +65,7 @@ import picocli.CommandLine.Spec;
       "2:invalid options",
       "3:the run could not be completed; there is no verdict"
     })
+@IgnoresClusterVariables
 public final class ChaosVerb implements Callable<Integer> {
 
   private static final DateTimeFormatter MOMENT =

@@ -3,6 +3,8 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.NodeChoice;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.client.cli.IgnoresClusterVariables;
+import io.rialto.client.cli.ReadOnly;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +25,8 @@ import picocli.CommandLine.Spec;
     name = "log",
     description = "Prints the log output of a cluster process.",
     exitCodeList = {"0:printed", "1:no such process, or it has no log", "2:invalid options"})
+@ReadOnly
+@IgnoresClusterVariables
 final class ClusterLogVerb extends ClusterSubcommand {
 
   private static final long LOOK_EVERY_MILLIS = 200;

@@ -6,6 +6,7 @@ import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.admin.cluster.WorkerJvm;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.IgnoresClusterVariables;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
 import io.rialto.subprocess.ParsedOptions;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Spec;
           + " written",
       "2:invalid options"
     })
+@IgnoresClusterVariables
 final class ClusterRecoverVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.client.cli.ReadOnly;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
         exit code, because anybody who reaches a port can cause one. But if one running voter \
         refuses another, the status also reports peer-unreachable, and exits with 1.\
         """)
+@ReadOnly
 final class ClusterStatusVerb extends ClusterSubcommand {
 
   @Spec private CommandSpec spec;

@@ -3,6 +3,8 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.client.cli.ReadOnly;
+import io.rialto.files.StandardOutput;
 import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,6 +30,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
       "1:there is no cluster or no leader, or the switch was refused or not confirmed",
       "2:invalid options"
     })
+@ReadOnly(unless = "exchange")
 final class ClusterSymbolsVerb extends ClusterSubcommand {
   @Spec private CommandSpec spec;
 
@@ -51,6 +54,9 @@ final class ClusterSymbolsVerb extends ClusterSubcommand {
         byHand.areMeant() ? byHand.orders() : new NodeOrders(choice.openRunning(error).file())) {
       SymbolRules rules =
           wanted == SymbolRules.EXCHANGE ? orders.switchToExchangeSymbols() : orders.symbols();
+      if (wanted == SymbolRules.EXCHANGE) {
+        StandardOutput.noteChange("the cluster accepts exchange symbols");
+      }
       if (wanted != null && wanted != rules) {
         throw new ClusterException(
             "a cluster cannot go back to course: accounts may hold long symbols");

@@ -19,6 +19,7 @@ import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.IgnoresClusterVariables;
 import io.rialto.client.cli.KnownClusters;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.PasswordOptions;
@@ -121,6 +122,7 @@ import picocli.CommandLine.Spec;
         RUNNING files to delete first. Losing processes.json only resets the simulator's delays, \
         and gives the nodes both JIT compilers.\
         """)
+@IgnoresClusterVariables
 final class ClusterUpVerb extends ClusterSubcommand {
 
   private static final int NODES = 3;

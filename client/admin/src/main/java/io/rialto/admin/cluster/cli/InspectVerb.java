@@ -6,6 +6,7 @@ import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.admin.cluster.WorkerJvm;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.MachineChoice;
+import io.rialto.client.cli.ReadOnly;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.cli.S3Options;
 import io.rialto.subprocess.InspectOptions;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
           + " inspection failed",
       "2:invalid options"
     })
+@ReadOnly
 public final class InspectVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
