@@ -124,6 +124,7 @@ final class Logins {
 
   /**
    * The nodes' rule for logins that look alike, so that the preview tells what they would refuse.
+   * {@code LikenessTest} compares the two.
    */
   static String likeness(String login) {
     return LIKE_L

@@ -54,7 +54,7 @@ public record User(
   }
 
   /** Maps names that look alike in many typefaces, such as "bill" and "b1ll", to one string. */
-  static String likeness(String id) {
+  public static String likeness(String id) {
     return lowerCase(id)
         .replaceAll("[i1|!]", "l")
         .replace('0', 'o')
