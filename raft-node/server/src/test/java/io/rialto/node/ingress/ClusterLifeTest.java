@@ -222,12 +222,12 @@ class ClusterLifeTest {
   }
 
   private static TestNode beside(Map<String, String> endpoints) {
-    return new TestNode("n1", endpoints, NodeClock.SYSTEM, TestNode.logOf(10));
+    return new TestNode("n1", endpoints, NodeClock.SYSTEM, TestNode.logOf(Chassis.NEWEST_FORM));
   }
 
   /** An upgrade would activate version 2. */
   private static TestNode withNewerVersion() {
-    LogEntry.Builder first = TestNode.logOf(10).getFirst().toBuilder();
+    LogEntry.Builder first = TestNode.logOf(Chassis.NEWEST_FORM).getFirst().toBuilder();
     return new TestNode(
         Board.plugged(2), List.of(first.setMachine("board").setMachineVersion(1).build()));
   }

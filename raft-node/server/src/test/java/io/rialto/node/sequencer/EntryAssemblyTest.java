@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
@@ -116,7 +117,7 @@ class EntryAssemblyTest {
       armed.add(new ArmedSymbol(name(symbol), "alice", symbol + 1));
     }
     LogEntry.Builder fetched =
-        LogEntry.newBuilder().setFormatVersion(1).setStampMillis(FETCHED_MILLIS);
+        TestNode.logOf(Chassis.NEWEST_FORM).getFirst().toBuilder().setStampMillis(FETCHED_MILLIS);
     armed.forEach(
         one ->
             fetched
@@ -280,7 +281,7 @@ class EntryAssemblyTest {
         LargeAccountsTest.restOrders(machine, "u" + user);
       }
       long now = LargeAccountsTest.NOW_MILLIS + 1;
-      LogEntry tick = LogEntry.newBuilder().setFormatVersion(5).setStampMillis(now).build();
+      LogEntry tick = LargeAccountsTest.entryAt(now).build();
       LogEntry.Builder reaching = tick.toBuilder();
       reaching.addQuotesBuilder().setSymbol("ABC").setPriceCents(1).setTimeMillis(now);
       machine.submit(reaching.build()).join();

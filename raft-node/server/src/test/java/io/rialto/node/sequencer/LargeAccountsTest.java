@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.trading.MachineLimits;
@@ -85,14 +86,6 @@ class LargeAccountsTest {
     Waiting buy = waiting(Commands.call("alice", PlaceOrderRequest.getDefaultInstance()));
     assertThat(admitted(at -> buy, 0)).isEqualTo(4_096);
 
-    machine
-        .submit(
-            LogEntry.newBuilder()
-                .setFormatVersion(5)
-                .setRowForm(10)
-                .setStampMillis(NOW_MILLIS)
-                .build())
-        .join();
     SetRulesRequest limit =
         SetRulesRequest.newBuilder().setStartingCashCents(100).setPositionLimitPercent(25).build();
     apply(machine, List.of(Commands.call("root", limit)));
@@ -118,8 +111,15 @@ class LargeAccountsTest {
   }
 
   static void found(LocalMachine machine) {
-    LogEntry.Builder first = TestNode.logOf(10).getFirst().toBuilder();
+    LogEntry.Builder first = TestNode.logOf(Chassis.NEWEST_FORM).getFirst().toBuilder();
     machine.submit(first.setStampMillis(NOW_MILLIS).build()).join();
+  }
+
+  /** An empty entry, as a leader writes it in the newest format. */
+  static LogEntry.Builder entryAt(long stampMillis) {
+    EntryBuilder entry = new EntryBuilder("n1", stampMillis);
+    entry.forFormat(Chassis.NEWEST_FORM);
+    return entry.build().toBuilder();
   }
 
   /** As many as an account may have, all to buy ABC at one cent. */
@@ -140,7 +140,7 @@ class LargeAccountsTest {
   }
 
   private static void apply(LocalMachine machine, List<Command> commands) {
-    LogEntry.Builder entry = LogEntry.newBuilder().setFormatVersion(5).setStampMillis(NOW_MILLIS);
+    LogEntry.Builder entry = entryAt(NOW_MILLIS);
     entry.addQuotesBuilder().setSymbol("ABC").setPriceCents(100).setTimeMillis(NOW_MILLIS);
     commands.forEach(
         each -> entry.addOperationsBuilder().getRequestCommandBuilder().setCommand(each));

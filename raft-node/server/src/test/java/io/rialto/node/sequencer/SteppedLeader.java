@@ -3,6 +3,7 @@ package io.rialto.node.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.sdk.Commands;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
@@ -140,6 +141,7 @@ final class SteppedLeader implements EntryAssembly.Surroundings, QuoteSource, Au
 
   boolean submitEntry() {
     EntryBuilder entry = new EntryBuilder("n1", millis);
+    entry.forFormat(Chassis.NEWEST_FORM);
     assembly.fill(entry, entries + 1, millis);
     if (!entry.isEmpty()) {
       inFlight.put(EntryInFlight.of(++entries, term, entry, List.of()), entry.build());

@@ -10,6 +10,7 @@ import io.grpc.stub.MetadataUtils;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CloseRequest;
@@ -37,7 +38,8 @@ class AuthenticationTest {
 
   @BeforeAll
   static void enableAuthentication() {
-    leader = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.logOf(10));
+    leader =
+        new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.logOf(Chassis.NEWEST_FORM));
     assertThat(leader.execute(TestNode.add("alice", 5)).getCode()).isEqualTo(ResultCode.OK);
     AccessGrpc.AccessBlockingStub access = AccessGrpc.newBlockingStub(leader.channel);
     access.close(CloseRequest.newBuilder().setUser("root").setPassword(PASSWORD).build());
@@ -62,7 +64,8 @@ class AuthenticationTest {
   void theStandInForAMissingTokenIsRefusedAlsoWhileAuthenticationIsDisabled() throws Exception {
     Metadata header = new Metadata();
     header.put(Authentication.AUTHORIZATION, "Bearer " + SecretText.NO_LOGIN);
-    try (TestNode open = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.logOf(10))) {
+    try (TestNode open =
+        new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.logOf(Chassis.NEWEST_FORM))) {
       SummaryReply reply =
           open.futures()
               .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header))

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Problem;
@@ -181,7 +182,7 @@ class ClockSkewTest {
   void anUpgradeThatIsRefusedForTheClocksDoesNotHappenLater() {
     second.setSilent(true);
     third.close();
-    LogEntry.Builder first = TestNode.logOf(10).getFirst().toBuilder();
+    LogEntry.Builder first = TestNode.logOf(Chassis.NEWEST_FORM).getFirst().toBuilder();
     List<LogEntry> log = List.of(first.setMachine("board").setMachineVersion(1).build());
     node = new TestNode(Board.plugged(2), endpoints, log);
     await().atMost(PATIENCE).until(node.ingress.sequencer()::leading);

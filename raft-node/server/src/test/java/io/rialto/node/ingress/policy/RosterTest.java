@@ -9,6 +9,7 @@ import com.google.common.util.concurrent.Futures;
 import io.grpc.Channel;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.offline.EntryText;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
@@ -89,7 +90,7 @@ class RosterTest {
 
   @Test
   void studentsAreListedInPagesAndBadRequestsStayOutOfTheLog() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       ClassCalls root = new ClassCalls(new Callers(node.channel).root);
 
       assertThat(
@@ -158,7 +159,7 @@ class RosterTest {
 
   @Test
   void theLargestCallsAtOnceFitIntoLogEntriesAndOntoAPage() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       Channel root = new Callers(node.channel).root;
       var roster = RosterGrpc.newFutureStub(root).withDeadlineAfter(PATIENCE);
 
@@ -180,7 +181,7 @@ class RosterTest {
 
   @Test
   void aCardOutlastsAWrongGuessAndWorksOnce() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       Callers callers = new Callers(node.channel);
       ClassCalls root = new ClassCalls(callers.root);
       ClassCalls anybody = new ClassCalls(node.channel);
@@ -224,7 +225,7 @@ class RosterTest {
 
   @Test
   void aLinkLogsOneOfItsHoldersInAndChangesNoPassword() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       ClassCalls anybody = new ClassCalls(node.channel);
       assertThat(anybody.createLink().getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
       Callers callers = new Callers(node.channel);
@@ -257,7 +258,7 @@ class RosterTest {
     String card;
     String link;
     String code;
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       ClassCalls root = new ClassCalls(new Callers(node.channel).root);
       root.put(ANN, BOB);
       card = root.makeCards(0, "ann").getCards(0).getCode();
@@ -285,7 +286,7 @@ class RosterTest {
 
   @Test
   void thoseWhoAcceptAnInvitationGetItsGroup() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       Channel root = new Callers(node.channel).root;
       assertThat(invite(root, "a\nb").getCode()).isEqualTo(ResultCode.INVALID_ARGUMENT);
       InvitationReply made = invite(root, "Period 3");
@@ -306,7 +307,7 @@ class RosterTest {
 
   @Test
   void withoutAuthenticationNamesAreNeitherShownNorLogged() {
-    try (TestNode node = node(TestNode.logOf(10))) {
+    try (TestNode node = node(TestNode.logOf(Chassis.NEWEST_FORM))) {
       Channel root = new Callers(node.channel).root;
       new ClassCalls(root).put(BOB);
       Callers.access(root).setAccess(SetAccessRequest.getDefaultInstance());
@@ -325,7 +326,8 @@ class RosterTest {
   @Test
   void aFollowerForwardsEachCall() {
     Map<String, String> endpoints = new ConcurrentHashMap<>();
-    try (TestNode leader = new TestNode("n1", endpoints, NodeClock.SYSTEM, TestNode.logOf(10))) {
+    try (TestNode leader =
+        new TestNode("n1", endpoints, NodeClock.SYSTEM, TestNode.logOf(Chassis.NEWEST_FORM))) {
       String token = new Callers(leader.channel).token("root");
       try (TestNode follower =
           new TestNode("n2", endpoints, NodeClock.SYSTEM, List.copyOf(leader.machine.log()))) {
