@@ -83,7 +83,7 @@ class LargeAccountsTest {
   @Test
   void underAPositionLimitEachBuyCountsWithItsAccountsOrders() {
     restOrders(machine, "alice");
-    Waiting buy = waiting(Commands.call("alice", PlaceOrderRequest.getDefaultInstance()));
+    Waiting buy = waiting(SteppedLeader.order("alice", "buy", "ABC"));
     assertThat(admitted(at -> buy, 0)).isEqualTo(4_096);
 
     SetRulesRequest limit =
