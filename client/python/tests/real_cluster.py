@@ -44,7 +44,9 @@ class Cluster:
 def started(directory: Path, *options: str) -> Iterator[Cluster]:
     """A cluster whose prices come at once; it is stopped at the end."""
     cluster = Cluster(directory)
-    status = cluster.run("up", "--json", "--no-console", "--delay-scale", "0", *options)
+    is_custom = any(option.startswith("--machine") for option in options)
+    prices = [] if is_custom else ["--delay-scale=0"]
+    status = cluster.run("up", "--json", "--no-console", *prices, *options)
     try:
         cluster.endpoints = [node["endpoint"] for node in json.loads(status)["nodes"]]
         yield cluster

@@ -76,7 +76,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   }
 
   /**
-   * Makes the cluster run a custom state machine instead of trading.
+   * Makes the cluster run a custom state machine instead of trading, without a price source.
    *
    * @param jar must exist when the cluster starts; Maven packages it after the unit tests
    */
@@ -117,16 +117,13 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    String status =
-        cluster(
-            "up",
-            "--nodes=" + nodes,
-            "--delay-scale=0",
+    List<String> options = new ArrayList<>(List.of("--nodes=" + nodes, "--no-console", "--json"));
+    options.addAll(
+        machine == null
             // A test gets the same prices in every run.
-            "--seed=1",
-            machine == null ? "--symbols=" + symbols.word() : "--machine=" + machine,
-            "--no-console",
-            "--json");
+            ? List.of("--delay-scale=0", "--seed=1", "--symbols=" + symbols.word())
+            : List.of("--machine=" + machine));
+    String status = cluster("up", options.toArray(String[]::new));
     // The nodes come first; the quote proxy and the simulator have endpoints too.
     endpoints =
         ENDPOINT.matcher(status).results().limit(nodes).map(found -> found.group(1)).toList();

@@ -348,7 +348,7 @@ public record ClusterReport(
 
   private static Service service(
       ClusterFile.Service service, String id, Optional<ProcessCluster> cluster) {
-    if (service == null) {
+    if (service == null || cluster.filter(own -> !own.members().contains(id)).isPresent()) {
       return null;
     }
     return new Service(

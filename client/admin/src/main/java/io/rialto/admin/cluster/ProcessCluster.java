@@ -226,9 +226,21 @@ public final class ProcessCluster implements Cluster {
     emptied.add(node);
   }
 
+  /**
+   * A custom state machine needs no prices. Its file keeps the addresses of the price processes,
+   * because a jar with which the nodes do not start is forgotten again. Those that an earlier
+   * release has started are members for as long as they run.
+   */
   @Override
   public synchronized List<String> members() {
-    return ClusterLayout.members(file);
+    return ClusterLayout.members(file).stream()
+        .filter(member -> needsPrices() || allNodes().contains(member) || isRunning(member))
+        .toList();
+  }
+
+  /** False for a custom state machine. */
+  public synchronized boolean needsPrices() {
+    return file.machine() == null;
   }
 
   @Override
@@ -283,7 +295,7 @@ public final class ProcessCluster implements Cluster {
 
   /** The same; {@code meanwhile} runs when the voters have been launched. */
   public void start(Runnable meanwhile) throws ClusterException, InterruptedException {
-    if (file().quoteSimulator() != null) {
+    if (needsPrices() && file().quoteSimulator() != null) {
       launchIfDown(QUOTE_SIMULATOR);
     }
     startProxy();
@@ -297,6 +309,9 @@ public final class ProcessCluster implements Cluster {
   }
 
   private void startProxy() throws ClusterException, InterruptedException {
+    if (!needsPrices()) {
+      return;
+    }
     launchIfDown(QUOTE_PROXY);
     Path keys = Programs.quoteKeys(file());
     watch.await("the quote proxy's key", List.of(QUOTE_PROXY), () -> Files.exists(keys));

@@ -228,8 +228,10 @@ public final class Programs {
     words.addAll(List.of("--id", node.id(), "--data", node.data()));
     words.addAll(List.of("--cluster-id", cluster.clusterId(), "--members"));
     words.add(members(cluster, node.id(), engines));
-    words.addAll(List.of("--quote-proxy", cluster.quoteProxy().endpoint()));
-    words.addAll(List.of("--quote-keys", quoteKeys(cluster).toString()));
+    if (cluster.machine() == null) {
+      words.addAll(List.of("--quote-proxy", cluster.quoteProxy().endpoint()));
+      words.addAll(List.of("--quote-keys", quoteKeys(cluster).toString()));
+    }
     if (runtime.shortRun() && !runtime.options().contains(ELECTION_TIMEOUT)) {
       words.addAll(
           List.of(ELECTION_TIMEOUT, Long.toString(ClusterLimits.ELECTION_TIMEOUT_MIN.toMillis())));

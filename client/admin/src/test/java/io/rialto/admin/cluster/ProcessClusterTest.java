@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +50,31 @@ class ProcessClusterTest {
         new Programs(work, jar, jar, new JavaRuntime("true", work, List.of(option)));
     ProcessCluster.open(work, programs, line -> {}).launch(node);
     return ProcessCluster.open(work, null, line -> {}).prefersC1();
+  }
+
+  @Test
+  void aCustomStateMachineHasOnlyThosePriceProcessesThatAnEarlierReleaseLeftRunning()
+      throws IOException {
+    ClusterPlan plan =
+        new ClusterPlan(work, work, 1, 1, 1, false).withMachine(Optional.of(work.resolve("a.jar")));
+    ProcessCluster created = ProcessCluster.create(plan, null, line -> {});
+    assertThat(created.members()).containsExactly("n1");
+
+    Process proxy = new ProcessBuilder("cat").start();
+    try {
+      ProcessLedger.load(work, created.file())
+          .with(ProcessCluster.QUOTE_PROXY, ProcessMark.of(proxy.toHandle()))
+          .save(work);
+      ProcessCluster cluster = ProcessCluster.open(work, null, line -> {});
+      assertThat(cluster.running()).containsExactly(ProcessCluster.QUOTE_PROXY);
+
+      cluster.stop();
+
+      assertThat(proxy.onExit()).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(cluster.members()).containsExactly("n1");
+    } finally {
+      proxy.destroyForcibly();
+    }
   }
 
   @Test

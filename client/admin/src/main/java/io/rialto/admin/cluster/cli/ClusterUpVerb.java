@@ -56,7 +56,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Starts a local cluster in the background. Starts a quote simulator, a quote"
           + " proxy and the nodes, makes them the current cluster, and returns when a leader"
-          + " responds.",
+          + " responds. With a custom state machine it starts no simulator and no proxy, and"
+          + " refuses their options.",
       "A stopped cluster is restarted with its data, even if its cluster.json is missing. A moved directory keeps its settings, and a copy becomes a separate cluster."
     },
     exitCodeList = {
@@ -253,6 +254,9 @@ final class ClusterUpVerb extends ClusterSubcommand {
       Programs programs = Programs.below(Checkout.root());
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
+      if (machine.path().isPresent()) {
+        PriceChoice.refuseAll(spec.commandLine().getParseResult());
+      }
       prices.checkIfComplete(programs, contest.isAsked(), seed != null);
       Optional<Relocation.Kind> stated = relocation.stated();
       listen.choose(place(), contest.namesPublicUrl());
@@ -275,7 +279,11 @@ final class ClusterUpVerb extends ClusterSubcommand {
         KnownClusters.remember(cluster.directory());
         contest.begin(cluster, hasSeedOrMachine);
         listen.begin(cluster);
-        prices.applyTo(cluster, programs, simulator, progress);
+        if (!cluster.needsPrices()) {
+          PriceChoice.refuseAll(spec.commandLine().getParseResult());
+        } else if (machine.path().isEmpty()) {
+          prices.applyTo(cluster, programs, simulator, progress);
+        }
         prepare(new HealthPorts(cluster.directory()));
         cluster.setNodeOptions(nodeOptions());
         if (emptied != null) {
