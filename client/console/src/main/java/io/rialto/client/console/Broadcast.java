@@ -1,6 +1,7 @@
 package io.rialto.client.console;
 
 import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.api.ServedSchemas;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.operate.Playground;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -25,6 +26,7 @@ final class Broadcast {
 
   private final ConsoleOptions options;
   private final AccessCalls access;
+  private final ServedSchemas schemas;
   private final Playground playground;
   private final MachineDesk machines;
   private final Viewers viewers;
@@ -39,12 +41,14 @@ final class Broadcast {
   Broadcast(
       ConsoleOptions options,
       AccessCalls access,
+      ServedSchemas schemas,
       Playground playground,
       MachineDesk machines,
       Viewers viewers,
       History history) {
     this.options = options;
     this.access = access;
+    this.schemas = schemas;
     this.playground = playground;
     this.machines = machines;
     this.viewers = viewers;
@@ -99,6 +103,7 @@ final class Broadcast {
         .ifPresent(
             node ->
                 about.put("requestIdRetentionMillis", node.latest().getRequestIdRetentionMillis()));
+    schemas.putStateMachine(about);
     options.others().forEach(about.putArray("others")::add);
     return about;
   }

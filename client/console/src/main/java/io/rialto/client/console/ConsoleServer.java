@@ -11,6 +11,7 @@ import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.api.Api;
 import io.rialto.client.console.api.ServedSchemas;
+import io.rialto.client.console.api.ServiceForms;
 import io.rialto.client.console.machines.AgentScript;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.machines.MachineKeys;
@@ -154,7 +155,7 @@ public final class ConsoleServer implements AutoCloseable {
     api = new Api(cluster, reads, access, schemas);
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
-    broadcast = new Broadcast(options, access, playground, machines, viewers, history);
+    broadcast = new Broadcast(options, access, schemas, playground, machines, viewers, history);
     poller = new NodePoller(nodes, cluster.endpoints(), this::beat);
     cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.isReachedByTls());
     certificate =
@@ -205,11 +206,11 @@ public final class ConsoleServer implements AutoCloseable {
     if (access.isSuspended()) {
       sockets.getOpenSessions().forEach(ConsoleServer::suspend);
     }
-    broadcast.beat(cluster);
     schemas.observe(
         cluster.nodes().stream()
             .filter(NodeView::answers)
             .collect(Collectors.toMap(NodeView::endpoint, NodeView::latest, (one, same) -> one)));
+    broadcast.beat(cluster);
     if (cluster.nodes().stream().anyMatch(NodeView::answers)) {
       cookie.nameIsKnown();
     }
@@ -251,6 +252,7 @@ public final class ConsoleServer implements AutoCloseable {
     routes.putAll(reports.routes());
     routes.putAll(api.routes(() -> gracefulStop.isDraining() || access.isSuspended()));
     routes.putAll(api.exports("/", cookie::token));
+    routes.put("/forms.json", new ServiceForms(schemas));
     routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
     routes.put("/live", socket(sockets, this::viewer));
     routes.put(

@@ -61,7 +61,6 @@ class MarketPageTest {
 
   private final List<String> complaints = new ArrayList<>();
   private final List<QueryRequest> asked = new CopyOnWriteArrayList<>();
-  private volatile boolean isCustom;
   private volatile Rules rules = Rules.getDefaultInstance();
   private ScriptedNode node;
   private ConsoleServer server;
@@ -119,9 +118,7 @@ class MarketPageTest {
   private QueryReply answer(QueryRequest query) {
     asked.add(query);
     if (ScriptedMarket.isFor(query)) {
-      return isCustom
-          ? ScriptedMarket.unknown(query)
-          : ScriptedMarket.reply(ScriptedMarket.answer(query, NOW));
+      return ScriptedMarket.reply(ScriptedMarket.answer(query, NOW));
     }
     Portfolio.Builder portfolio = Portfolio.newBuilder().setValueCents(9_770_00);
     portfolio
@@ -403,14 +400,5 @@ class MarketPageTest {
     assertThat(page.locator(".ranking")).isVisible();
     assertThat(page.locator("nav [href='#market']")).hasCount(0);
     assertThat(methods()).doesNotContain("GetPriceSeries");
-  }
-
-  @Test
-  void aCustomStateMachineHasNoMarket() {
-    isCustom = true;
-    page.navigate(server.address() + "#market");
-
-    assertThat(page.locator("main")).containsText("state machine has no Market");
-    assertThat(page.locator("nav [href='#market']")).hasCount(0);
   }
 }

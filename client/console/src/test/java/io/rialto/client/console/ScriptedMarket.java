@@ -11,7 +11,6 @@ import io.rialto.proto.calls.PriceSeries;
 import io.rialto.proto.calls.SearchCompaniesRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
-import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.Locale;
 
@@ -43,14 +42,6 @@ final class ScriptedMarket {
 
   static QueryReply reply(Message body) {
     return QueryReply.newBuilder().setBody(body.toByteString()).build();
-  }
-
-  /** As a custom state machine answers. */
-  static QueryReply unknown(QueryRequest query) {
-    return QueryReply.newBuilder()
-        .setCode(ResultCode.INVALID_ARGUMENT)
-        .setMessage("bookstore has no query " + query.getCall().getType())
-        .build();
   }
 
   static Message answer(QueryRequest query, long nowMillis) {

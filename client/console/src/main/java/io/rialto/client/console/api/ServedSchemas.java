@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The schema whose methods a gateway serves: that of the jar in force, or trading's. It follows the
@@ -86,6 +87,24 @@ public final class ServedSchemas {
       specification = made;
     }
     return made.text().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Tells the page which state machine it shows. It puts nothing while that is unknown. The digest
+   * changes with the jar.
+   */
+  public void putStateMachine(ObjectNode about) {
+    State now = state;
+    if (!now.current().isTrading() || now.doubt().isPresent()) {
+      about
+          .putObject("stateMachine")
+          .put("kind", "custom")
+          .put("name", now.current().isTrading() ? "" : ServiceForms.name(now.current().contract()))
+          .put("digest", now.current().jar().digest())
+          .put("fault", now.doubt().orElse(""));
+    } else if (now.isFixed()) {
+      about.putObject("stateMachine").put("kind", "trading");
+    }
   }
 
   /** Empty for trading. After a change of the jar, the one that takes the larger requests. */

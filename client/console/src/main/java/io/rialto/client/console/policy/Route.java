@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public enum Route {
   PAGE(
-      "/ /*.js /directives/*.js /*.css /icon.svg /exit-codes.md /api/v1/openapi.yaml",
+      "/ /*.js /directives/*.js /*.css /icon.svg /forms.json /exit-codes.md /api/v1/openapi.yaml",
       Caller.ANYBODY,
       0,
       1_024,

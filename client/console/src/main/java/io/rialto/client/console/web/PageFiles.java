@@ -83,6 +83,10 @@ public final class PageFiles {
           "positions.js",
           "review.js",
           "rules.js",
+          "service.js",
+          "request-draft.js",
+          "request-form.js",
+          "reply-view.js",
           "settings.js",
           "state.js",
           "tabs.js",
@@ -112,6 +116,7 @@ public final class PageFiles {
     put("/console.css", STYLE, "page/console.css");
     put("/contest.css", STYLE, "page/contest.css");
     put("/market.css", STYLE, "page/market.css");
+    put("/service.css", STYLE, "page/service.css");
     put("/setup.css", STYLE, "page/setup.css");
     put("/roster.css", STYLE, "page/roster.css");
     put("/trade.css", STYLE, "page/trade.css");

@@ -1,6 +1,6 @@
 // Follows one account and the latest prices. Nothing older than what was shown is ever shown.
 import { follow } from "./link.js";
-import { NEW_TICKET, change, state } from "./state.js";
+import { NEW_TICKET, change, isTrading, state } from "./state.js";
 import { quoteOf, stockOf } from "./stocks.js";
 
 /** The cluster tells its time each second: while it does not, its clock stands still. */
@@ -37,7 +37,7 @@ export function open(person) {
   // An order that was begun in the Market waits for its account.
   const ticket = state.person === "" ? state.ticket : NEW_TICKET;
   change({ person, said: { ...state.said, add: "", quote: "" }, refusal: userFault(person), ...blank(""), ticket });
-  if (person !== "" && state.refusal === "") listen();
+  if (person !== "" && state.refusal === "" && isTrading()) listen();
 }
 
 /** @param {string} life */

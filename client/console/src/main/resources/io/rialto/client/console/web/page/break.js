@@ -1,13 +1,13 @@
 // Operations on nodes; on a local cluster also fault injection, with a test for lost commands.
 // The test is `rialto prove`. It has no verdict if its commands are rejected before they reach the log, or if the check after Stop takes
-// over 30 seconds, as it does without a quorum. It sends trading commands, so it refuses a custom state machine.
+// over 30 seconds, as it does without a quorum. It sends trading commands, so a custom state machine is not offered it.
 import { html } from "./lit-html.js";
 import { repeat } from "./directives/repeat.js";
 import { adminPage, field, panel, tell } from "./admin.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
 import { ask } from "./link.js";
-import { isAdministrator, state, submitted } from "./state.js";
+import { isAdministrator, isTrading, state, submitted } from "./state.js";
 import { table } from "./table.js";
 
 /**
@@ -29,7 +29,7 @@ export function operations() {
   const { playground } = state;
   return adminPage(
     playground && mayBreak()
-      ? html`<div class="halves">${test(playground)}<div class="stack">${processes(playground)} ${nodeOperations()}</div></div>`
+      ? html`<div class="halves">${isTrading() ? test(playground) : faults(playground)}<div class="stack">${processes(playground)} ${nodeOperations()}</div></div>`
       : html`<div class="halves">${nodeOperations()}</div>`,
   );
 }
@@ -56,9 +56,25 @@ export function startButtons() {
   return down.length === 0 ? "" : html`<p class="buttons">${repeat(down, ({ id }) => id, ({ id }) => action(`Start ${id}`, act("start", id)))}</p>`;
 }
 
+/** @param {Playground["members"]} members */
+function killButtons(members) {
+  const nodes = members.filter(({ isNode }) => isNode).length;
+  return html`${action("Kill the leader", act("kill", "leader"), { kind: "danger" })}
+  ${action(`Kill ${Math.floor(nodes / 2) + 1} of ${nodes}`, act("kill", "majority"), { kind: "danger" })}`;
+}
+
+/** @param {Playground} playground */
+const faults = ({ members }) =>
+  panel(
+    "faults",
+    "Faults",
+    html`<p>Kill or pause nodes, and call <a href="#service">the service</a> meanwhile.</p>
+      <p class="note">To check under faults that no command is lost or applied twice, run <code>rialto chaos --machine JAR</code>.</p>
+      <p class="buttons">${killButtons(members)}</p>`,
+  );
+
 /** @param {Playground} playground */
 function test({ members, proof }) {
-  const nodes = members.filter(({ isNode }) => isNode).length;
   const isRunning = proof !== null && !proof.isOver;
   return panel(
     "proof",
@@ -68,8 +84,7 @@ function test({ members, proof }) {
       <p class="buttons">
         ${action("Send commands", act("prove", ""), { kind: "main", isOff: isRunning })}
         ${action("Stop", act("stop-proof", ""), { isOff: !isRunning || proof.isStopped })}
-        ${action("Kill the leader", act("kill", "leader"), { kind: "danger" })}
-        ${action(`Kill ${Math.floor(nodes / 2) + 1} of ${nodes}`, act("kill", "majority"), { kind: "danger" })}
+        ${killButtons(members)}
       </p>
       ${proof === null ? "" : verdict(proof)}`,
   );

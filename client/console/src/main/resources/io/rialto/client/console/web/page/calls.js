@@ -1,7 +1,7 @@
 // The typed calls of calls.proto, in Protocol Buffers' JSON: 64-bit numbers are strings.
 import { Refused, ask } from "./link.js";
 import { deliver, newRequestId } from "./orders.js";
-import { change, state } from "./state.js";
+import { change, isTrading, state } from "./state.js";
 
 /**
  * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
@@ -90,7 +90,7 @@ export function polled(key, everyMillis, load, version = "") {
   return poll;
 }
 
-export const mayQuery = () => state.who !== null && (!state.who.isClosed || state.who.user !== "");
+export const mayQuery = () => isTrading() && state.who !== null && (!state.who.isClosed || state.who.user !== "");
 
 const pollRules = () => polled("rules", SETTINGS_MILLIS, () => query("GetRules"));
 

@@ -8,7 +8,7 @@ import { age, clock, duration, whole } from "./figures.js";
 import { hostCells, hostHeadings } from "./host.js";
 import { addHost, machines } from "./machines.js";
 import { priceSource } from "./price-source.js";
-import { isOperator, state } from "./state.js";
+import { isOperator, isTrading, state } from "./state.js";
 
 /**
  * @typedef {import("./state.js").Frame} Frame
@@ -27,8 +27,8 @@ export function cluster() {
   return adminPage(html`
     <section class="panel" aria-label="Health">${verdict(now)} ${service(now)}</section>
     ${chart()} ${panel("nodes", "Nodes", nodes(now))} ${machines()}
-    <div class=${isOperator() ? "thirds" : "halves"}>
-      ${priceSource(now)} ${panel("cluster-events", "Events", events())} ${isOperator() ? addHost() : ""}
+    <div class=${isOperator() && isTrading() ? "thirds" : "halves"}>
+      ${isTrading() ? priceSource(now) : ""} ${panel("cluster-events", "Events", events())} ${isOperator() ? addHost() : ""}
     </div>
   `);
 }

@@ -28,9 +28,6 @@ const BATCH_MAX = 80;
 
 const SYMBOL = /^[A-Z0-9^][A-Z0-9.\-:/^&]{0,19}$/u;
 
-/** Whether the node that answered last knows these queries, which a custom state machine does not. @type {boolean | null} */
-let areKnown = null;
-
 /** By stock, the oldest first. @type {Map<string, Company>} */
 const companies = new Map();
 
@@ -45,15 +42,9 @@ function remember(map, symbol, value) {
 
 /** @param {string} method @param {object} request */
 async function read(method, request) {
-  try {
-    const reply = await query(method, request, "stale");
-    areKnown = true;
-    learnSource(reply.source, reply.priceModel);
-    return reply;
-  } catch (failure) {
-    if (failure instanceof Refused && /has no query|no such method/u.test(failure.message)) areKnown = false;
-    throw failure;
-  }
+  const reply = await query(method, request, "stale");
+  learnSource(reply.source, reply.priceModel);
+  return reply;
 }
 
 /** @param {string} method @param {object} request @returns {Promise<{ companies: Company[], incomplete: boolean }>} */
@@ -61,13 +52,6 @@ async function readCompanies(method, request) {
   const reply = await read(method, request);
   for (const company of reply.companies) remember(companies, company.symbol, company);
   return reply;
-}
-
-/** Whether the Market is offered. While it is not, one small read asks again now and then. */
-export function hasCompanies() {
-  if (!mayQuery()) return false;
-  if (areKnown !== true) polled("companies known", AGAIN_MILLIS, () => read("ListCompanies", { symbols: ["KO"], withoutPrices: true }).catch(() => null));
-  return areKnown !== false;
 }
 
 /** @param {string} text @returns {Promise<Company[]>} the best match first */
@@ -121,7 +105,7 @@ export const remembered = (symbol) => companies.get(stockOf(symbol));
  */
 export function companyOf(symbol) {
   const stock = stockOf(symbol);
-  if (companies.has(stock) || !SYMBOL.test(stock) || !hasCompanies()) return companies.get(stock);
+  if (companies.has(stock) || !SYMBOL.test(stock) || !mayQuery()) return companies.get(stock);
   if (wanted.size < BATCH_MAX) wanted.add(stock);
   if (!isReadingNames) queueMicrotask(readNames);
   isReadingNames = true;

@@ -6,7 +6,7 @@ import { follow, learn } from "./link.js";
 import { learnWho, personInAddress, seesAllAccounts } from "./log-in.js";
 import { addressNotice } from "./misdirected.js";
 import { takeLoginLink } from "./login-link.js";
-import { change, state, whenChanged } from "./state.js";
+import { change, isTrading, state, whenChanged } from "./state.js";
 import { currentView } from "./tabs.js";
 
 const MINUTE = 60;
@@ -26,15 +26,18 @@ function heard(news, isFirst) {
   if (isFirst) void identify();
   const { frames, machines = [], events, playground, about } = news;
   learn(about.others);
+  const wasTrading = isTrading();
   change({
     frames: (isFirst ? frames : [...state.frames, ...frames]).slice(-MINUTE),
     machines: [...state.machines, machines].slice(-MINUTE),
     events,
     playground,
     about,
+    stateMachine: about.stateMachine ?? state.stateMachine,
     requestIdRetentionMillis: about.requestIdRetentionMillis ?? state.requestIdRetentionMillis,
     isLive: true,
   });
+  if (isTrading() !== wasTrading) open(state.person);
 }
 
 /**

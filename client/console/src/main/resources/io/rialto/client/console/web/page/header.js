@@ -6,7 +6,8 @@ import { repeat } from "./directives/repeat.js";
 import { HOME, place } from "./link.js";
 import { logOut } from "./log-out.js";
 import { sourceName } from "./price-source.js";
-import { isAdministrator, state } from "./state.js";
+import { serviceName } from "./service.js";
+import { isAdministrator, isCustom, isTrading, state } from "./state.js";
 import { tabs } from "./tabs.js";
 import { droppedStocks } from "./warnings.js";
 
@@ -21,12 +22,12 @@ const isTrader = () => state.who?.role === "trader";
 export function title() {
   const level = state.frames.at(-1)?.verdict.level ?? "good";
   const warns = isTrader() ? level === "trouble" || priceOutage() !== "" : level !== "good";
-  return `${warns ? "▲ " : ""}${contestName() || "Rialto"}`;
+  return `${warns ? "▲ " : ""}${isCustom() ? `${serviceName()} – Rialto` : contestName() || "Rialto"}`;
 }
 
 /** @param {string} current the view that is shown */
 export function header(current) {
-  const { about, who, frames } = state;
+  const { about, who } = state;
   const colour = [...about.environment].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
   return html`
     <div class="bar">
@@ -35,7 +36,7 @@ export function header(current) {
       <nav aria-label="Tabs">
         ${repeat(tabs(), ({ view }) => view, ({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
       </nav>
-      <p id="source">${frames.length === 0 ? "" : sourceName()}</p>
+      <p id="source">${isTrading() ? sourceName() : ""}</p>
       ${connection()} ${who?.isClosed && who.user !== "" ? userMenu(who.user) : ""}
     </div>
     ${outage()} ${halted(current)} ${valuations()}
@@ -69,6 +70,7 @@ function valuations() {
 }
 
 function priceOutage() {
+  if (!isTrading()) return "";
   const now = state.frames.at(-1);
   const cause = now?.prices?.outageText ?? "";
   return now?.prices?.uncheckedText || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
@@ -77,7 +79,9 @@ function priceOutage() {
 function outage() {
   const now = state.frames.at(-1);
   let text = priceOutage();
-  if (now?.verdict.level === "trouble") text = "No quorum: orders cannot be placed, and figures may be out of date.";
+  if (now?.verdict.level === "trouble") {
+    text = `No quorum: ${isTrading() ? "orders cannot be placed" : "commands cannot be applied"}, and figures may be out of date.`;
+  }
   if (now && !state.isLive) text = "The console is unreachable, so figures may be out of date. Reconnecting…";
   return text === "" ? "" : html`<p id="outage" class="alarm" role="alert">${text}</p>`;
 }

@@ -5,7 +5,7 @@ import { polled } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { action, once, submit } from "./gesture.js";
 import { ask } from "./link.js";
-import { submitted } from "./state.js";
+import { isTrading, submitted } from "./state.js";
 import { hasClassList } from "./students.js";
 import { table } from "./table.js";
 
@@ -70,6 +70,6 @@ export function invitations() {
         ${hasClassList() ? field("Group", "group", { placeholder: "optional", isRequired: false }) : ""} ${submit("Create link", "main")}
       </form>
       ${created ? newLink(created.url) : ""}
-      ${table(["Id", "Taken", "Validity", "#Action"], value ?? [], ({ id }) => id, row, value ? "Anybody with a link can sign up as a trader." : fault || "Loading…")}`,
+      ${table(["Id", "Taken", "Validity", "#Action"], value ?? [], ({ id }) => id, row, value ? `Anybody with a link can sign up${isTrading() ? " as a trader" : ""}.` : fault || "Loading…")}`,
   );
 }

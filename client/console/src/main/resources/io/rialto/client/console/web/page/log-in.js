@@ -3,7 +3,7 @@ import { html } from "./lit-html.js";
 import { NAME_RULE, open, userFault } from "./account.js";
 import { Busy, HOME, Refused, ask, place } from "./link.js";
 import { finishLogOut, isLoggingOut } from "./log-out.js";
-import { change, say, state, submitted } from "./state.js";
+import { change, firstView, isTrading, say, state, submitted } from "./state.js";
 
 const REFUSALS = new Map([
   ["WRONG_PASSWORD", "Wrong name or password."],
@@ -28,7 +28,7 @@ export const isAnonymous = () => state.who?.isClosed === true && state.who.user 
 export const invitationInAddress = () => /^#join=([\w-]+)/u.exec(location.hash)?.[1] ?? "";
 
 /** Whose account the page's address names; empty for nobody's. */
-export const personInAddress = () => (location.hash.startsWith("#market") ? "" : decodeURIComponent(location.hash.split("/")[1] ?? ""));
+export const personInAddress = () => (/^#(?:market|service)/u.test(location.hash) ? "" : decodeURIComponent(location.hash.split("/")[1] ?? ""));
 
 /** Asks who the browser's log-in is, again until a node tells. */
 export async function learnWho() {
@@ -101,7 +101,7 @@ const entry = (call) => async (event) => {
     }
     deviceToken(fields.user, device);
     // Connections show who they belong to when they are made.
-    if (["password", "card"].includes(state.view) || invitationInAddress() !== "") history.replaceState(null, "", "#trade");
+    if (["password", "card"].includes(state.view) || invitationInAddress() !== "") history.replaceState(null, "", `#${firstView()}`);
     location.reload();
   } catch (failure) {
     say("log-in", failure instanceof Refused ? sentence(failure.message) : "The console is unreachable or busy. Try again.");
@@ -146,12 +146,12 @@ const cardForm = () =>
 
 export function logIn() {
   if (place() !== HOME) {
-    return html`<p class="panel log-in">This console is unreachable. <a href=${`${place()}/#trade`}>Log in at another one</a>.</p>`;
+    return html`<p class="panel log-in">This console is unreachable. <a href=${`${place()}/#${firstView()}`}>Log in at another one</a>.</p>`;
   }
-  if (state.view === "card") return cardForm();
+  if (state.view === "card" && isTrading()) return cardForm();
   return html`<section class="panel log-in" aria-labelledby="log-in">
     <h2 id="log-in">Log in</h2>
-    <p class="card-offer">First time here? <a href="#card" @click=${forgetFault}>Use a login card</a></p>
+    ${isTrading() ? html`<p class="card-offer">First time here? <a href="#card" @click=${forgetFault}>Use a login card</a></p>` : ""}
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form @submit=${entry("log-in")}>
       ${nameField()} ${passwordField("Password", "current-password")} ${rememberField()}
@@ -201,18 +201,18 @@ export function join() {
     return html`<section class="panel log-in" aria-labelledby="log-in">
       <h2 id="log-in">This invitation cannot be used</h2>
       <p class="fault" role="alert">${checked.refusal}.</p>
-      <p>Ask whoever invited you for a new link. Joined already? <a href="#trade">Log in</a></p>
+      <p>Ask whoever invited you for a new link. Joined already? <a href="#${firstView()}">Log in</a></p>
     </section>`;
   }
   return html`<section class="panel log-in" aria-labelledby="log-in">
-    <h2 id="log-in">You are invited to trade</h2>
-    <p class="faint">You will trade with play money. Others may see your name in the ranking.</p>
+    <h2 id="log-in">${isTrading() ? "You are invited to trade" : "You are invited"}</h2>
+    ${isTrading() ? html`<p class="faint">You will trade with play money. Others may see your name in the ranking.</p>` : ""}
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form name="join" @submit=${entry("join")}>
       <input type="hidden" name="secret" value=${invitationInAddress()}>
       ${nameField(NAME_RULE)} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()} ${button("Join", "main")}
     </form>
-    <p>Joined already? <a href="#trade">Log in</a></p>
+    <p>Joined already? <a href="#${firstView()}">Log in</a></p>
   </section>`;
 }
 

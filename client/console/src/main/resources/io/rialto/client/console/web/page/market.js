@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { repeat } from "./directives/repeat.js";
 import { awaitsRules } from "./calls.js";
-import { companyOf, directory, hasCompanies, pollPrices, shownPrice } from "./companies.js";
+import { companyOf, directory, pollPrices, shownPrice } from "./companies.js";
 import { companyAddress, companyPage, symbolInAddress } from "./company.js";
 import { CompanySearch } from "./company-search.js";
 import { now } from "./contest.js";
@@ -40,7 +40,6 @@ addEventListener("hashchange", ({ oldURL, newURL }) => {
 export function market() {
   // A contest that has closed shows no prices.
   if (state.who === null || state.frames.length === 0 || awaitsRules()) return html`<p class="empty">Connecting…</p>`;
-  if (!hasCompanies()) return html`<p class="empty">This cluster’s state machine has no Market.</p>`;
   const symbol = symbolInAddress();
   return symbol === "" ? overview() : html`<div class="trading exchange with-company">${companyPage(symbol)} ${isNarrow() ? "" : peers(symbol)}</div>`;
 }

@@ -1,7 +1,7 @@
 // What the page says about an address that does not apply to the visitor.
 import { html } from "./lit-html.js";
 import { logOut } from "./log-out.js";
-import { isAdministrator, isOperator, state } from "./state.js";
+import { isAdministrator, isCustom, isOperator, state } from "./state.js";
 
 /** Who may open a tab, by its address. @type {Map<string, [string, () => boolean]>} */
 const RESTRICTED = new Map([
@@ -11,6 +11,8 @@ const RESTRICTED = new Map([
   ["users", ["administrators", isAdministrator]],
   ["break", ["operators and administrators", isOperator]],
 ]);
+
+const OF_TRADING = ["trade", "portfolio", "market", "ranking", "class", "setup", "rules", "card"];
 
 /**
  * On a shared computer, the login may be the previous student's. Logging out keeps the address.
@@ -30,7 +32,8 @@ export const loggedInAlready = (purpose) =>
 /** @returns {string} why another page is shown than the address names; empty if that needs no words */
 function reason() {
   const { who, view } = state;
-  if (who === null) return "";
+  if (who === null || state.stateMachine === null) return "";
+  if (isCustom() && OF_TRADING.includes(view)) return "This cluster runs a custom state machine, and has no such page.";
   if (!who.isClosed) return /^(?:join=|(?:class|users)$)/u.test(view) ? "That address needs authentication, which is disabled in this cluster." : "";
   const [whom, mayOpen] = RESTRICTED.get(view) ?? ["", () => true];
   return who.user === "" || mayOpen() ? "" : `That page is for ${whom}, and you are logged in as ${who.user}.`;

@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { words } from "./commands.js";
 import { Refused, ask } from "./link.js";
-import { change, state } from "./state.js";
+import { change, isTrading, state } from "./state.js";
 import { lookupWait } from "./waits.js";
 
 /** @typedef {import("./state.js").Answer} Answer */
@@ -29,7 +29,7 @@ export const newRequestId = () =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /** @param {string} origin */
-const latest = (origin) => state.sent.find((each) => each.origin === origin && each.order.user === state.person);
+export const latest = (origin) => state.sent.find((each) => each.origin === origin && each.order.user === state.person);
 
 /** @param {string} origin */
 export const isSending = (origin) => latest(origin)?.isOver === false;
@@ -108,7 +108,7 @@ export async function deliver(order, origin, id, attempt) {
     // An upgrade that is reported too late may have come after the id was forgotten.
     if (Date.now() - begun < knownMillis) knownMillis = Math.max(KNOWN_MILLIS, 0.9 * state.requestIdRetentionMillis);
   }
-  note(id, { trouble: "It is not known what became of it: the account shows it once the nodes answer.", isOver: true });
+  note(id, { trouble: `It is not known what became of it: ${isTrading() ? "the account shows it" : "look before you send it again,"} once the nodes answer.`, isOver: true });
   return null;
 }
 

@@ -19,6 +19,7 @@
  *   service: { commandsPerSecond: number, halfMillis: number | null, mostMillis: number | null,
  *     successionMillis: number | null, pricesFetched: number } }} Frame
  * @typedef {{ clusterId: string, environment: string, isOpenToAll: boolean, others: string[], requestIdRetentionMillis?: number }} About
+ * @typedef {{ kind: "trading" | "custom", name?: string, digest?: string, fault?: string }} StateMachine
  * @typedef {{ holds: boolean, claim: string, detail: string }} Claim
  * @typedef {{ sent: number, answered: number, underWay: number, silenceMillis: number, underWayThen: number,
  *   isOver: boolean, isStopped?: boolean, killed: string, fault?: string, claims: Claim[] }} Proof
@@ -62,6 +63,8 @@ export const state = {
   events: [],
   /** @type {About} */
   about: { clusterId: "", environment: "", isOpenToAll: false, others: [] },
+  /** Null until a node has told. Nothing of trading is shown or asked for until then. @type {StateMachine | null} */
+  stateMachine: null,
   /** As a leader has last reported it; 0 before storage format 11. */
   requestIdRetentionMillis: 0,
   /** @type {Playground | null} */
@@ -154,6 +157,12 @@ export function typing(event) {
   const fields = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
   change({ typed: { ...state.typed, [form.name]: fields } });
 }
+
+export const isTrading = () => state.stateMachine?.kind === "trading";
+export const isCustom = () => state.stateMachine?.kind === "custom";
+
+/** The address of a user's first tab, which is also where a visitor logs in. */
+export const firstView = () => (isTrading() ? "trade" : "service");
 
 export const isAdministrator = () => state.who?.role === "administrator";
 

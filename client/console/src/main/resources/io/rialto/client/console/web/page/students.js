@@ -5,7 +5,7 @@ import { polled, refresh } from "./calls.js";
 import { confirmed } from "./dialog.js";
 import { ask } from "./link.js";
 import { storedClosing } from "./standings.js";
-import { isAdministrator, state } from "./state.js";
+import { isAdministrator, isTrading, state } from "./state.js";
 
 /**
  * As `class list --json` prints them: an unknown figure is null, and so is each result of a student who is not ranked.
@@ -22,7 +22,7 @@ const POLL_MILLIS = 10_000;
 /** Their limits are those of StudentDetails. @type {["name" | "number" | "group", string, number][]} */
 const DETAILS = [["name", "Name", 100], ["number", "Student number", 40], ["group", "Group", 40]];
 
-export const hasClassList = () => isAdministrator() && state.who?.isClosed === true;
+export const hasClassList = () => isTrading() && isAdministrator() && state.who?.isClosed === true;
 
 /** @returns {Promise<ClassList>} */
 export const readClass = () => ask("class", {});

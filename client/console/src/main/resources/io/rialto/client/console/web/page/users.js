@@ -8,7 +8,7 @@ import { age } from "./figures.js";
 import { action, once, submit } from "./gesture.js";
 import { invitations, seatsTaken } from "./invitations.js";
 import { ask } from "./link.js";
-import { state, submitted } from "./state.js";
+import { isTrading, state, submitted } from "./state.js";
 import { table } from "./table.js";
 
 /**
@@ -61,7 +61,7 @@ async function edit({ user, role, isPremium, isDisabled }) {
   const before = { role, tier: isPremium ? "premium" : "free", login: isDisabled ? "disabled" : "enabled" };
   const tier = select("Tier", "tier", ["free", "premium"], before.tier);
   const all = html`${select("Role", "role", ROLES, role)} ${tier} ${select("Login", "login", ["enabled", "disabled"], before.login)}
-    <small>Disabling a user does not cancel their open orders.</small>`;
+    ${isTrading() ? html`<small>Disabling a user does not cancel their open orders.</small>` : ""}`;
   const after = { ...before, ...(await confirmed(`Edit ${user}`, user === state.who?.user ? tier : all, "Save")) };
   const changes = {
     ...(after.role !== role && { role: after.role }),
@@ -83,7 +83,7 @@ function row(entry) {
   const seen = lastUsed === 0 ? "logged out" : `seen ${age((state.frames.at(-1)?.timeMillis ?? lastUsed) - lastUsed)} ago`;
   const status = hasPassword ? seen : "no password";
   return [
-    html`<a href="#trade/${encodeURIComponent(user)}">${user}</a>`,
+    isTrading() ? html`<a href="#trade/${encodeURIComponent(user)}">${user}</a>` : user,
     role,
     isPremium ? "premium" : "free",
     isDisabled ? html`<span class="fault">disabled</span>` : status,
@@ -101,7 +101,7 @@ function tierForm({ tier, history, commandsPerSecond, burst, quotesPerMinute }) 
   return html`<h3>${tier === "premium" ? "Premium" : "Free"}</h3>
     <form name=${tier} class="form-row" aria-label="The ${tier} tier" @submit=${once(save)}>
       ${limit("History", "history", history)} ${limit("Commands/s", "commandsPerSecond", commandsPerSecond)}
-      ${limit("Burst", "burst", burst, "default")} ${limit("Quotes/min", "quotesPerMinute", quotesPerMinute)} ${submit("Save")}
+      ${limit("Burst", "burst", burst, "default")} ${isTrading() ? limit("Quotes/min", "quotesPerMinute", quotesPerMinute) : ""} ${submit("Save")}
     </form>`;
 }
 
