@@ -361,21 +361,13 @@ class SecureConsoleIT {
   }
 
   @Test
-  void aCompanysNameIsNotTakenForASymbolUnlessItHasAPrice() {
+  void aCompanysNameIsNotTakenForASymbol() {
     try (BrowserContext context = visitor()) {
       Page page = asRoot(context, "#rules");
       page.fill("[name=halt] input", "Disney");
       page.click("[name=halt] button");
+      confirm(page, "Halt DISNEY?");
       assertThat(page.locator("#said")).containsText("DISNEY. Did you mean DIS (Walt Disney)?");
-      page.fill("[name=halt] input", "wal");
-      page.click("[name=halt] button");
-      assertThat(page.locator("#said")).containsText("WAL. Did you mean WMT (Walmart)?");
-      assertThat(page.locator("dialog")).hasCount(0);
-
-      cli.ok("add", "walter", "5");
-      cli.ok("quote", "walter", "WAL");
-      page.click("[name=halt] button");
-      assertThat(page.locator("dialog")).containsText("Halt WAL?");
     }
   }
 

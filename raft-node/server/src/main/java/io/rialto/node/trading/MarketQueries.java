@@ -109,6 +109,12 @@ record MarketQueries(ReplicatedMachine machine, MarketFeed feed) {
         : new SourcePrices(feed.source(), feed.priceModel(), 0, Map.of(), false);
   }
 
+  /** As {@link CompanyIndex#namedBy}, under the cluster's rules for symbols. */
+  Optional<Company> namedBy(String symbol) {
+    boolean isExchange = TradingStatus.of(machine.standing()).hasExchangeSymbols();
+    return feed.companies().namedBy(symbol, isExchange ? SymbolRules.EXCHANGE : SymbolRules.COURSE);
+  }
+
   Companies companies() {
     return new Indexed(feed.companies());
   }

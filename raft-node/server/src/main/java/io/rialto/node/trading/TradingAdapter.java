@@ -210,7 +210,7 @@ public final class TradingAdapter implements ApplicationAdapter {
 
   @Override
   public Verdict admit(Command command, Identity sender) {
-    return command.hasCall() ? calls.admit(command) : new CourseCommand(command);
+    return command.hasCall() ? calls.admit(command, sender) : new CourseCommand(command);
   }
 
   @Override

@@ -83,14 +83,22 @@ record TypedCalls(
   }
 
   /** A command's permission is checked in the log. */
-  Verdict admit(Command command) {
+  Verdict admit(Command command, Identity sender) {
     MachineCall call = command.getCall();
     try {
       TypedCommand<?> parsed = TypedCommand.parse(rules.command(call.getType()), command);
       Refusal refusal = unlessUpgraded(call, parsed.feature());
-      return refusal == null ? parsed : refusal;
+      if (refusal != null) {
+        return refusal;
+      }
+      // The search reads every name, so it is not for those whom the log denies anyway.
+      return parsed.actsOnAnySymbol() && sender.isAdministrator()
+          ? parsed.withNamesake(market.namedBy(parsed.symbol()))
+          : parsed;
     } catch (IllegalArgumentException malformed) {
       return Refusal.invalid(malformed.getMessage());
+    } catch (NotOpenException installing) {
+      return Refusal.unavailable(installing.getMessage());
     }
   }
 

@@ -8,20 +8,44 @@ import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.proto.calls.Company;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.calls.TakeBackDepositRequest;
 import io.rialto.proto.trading.Command;
 import java.util.List;
+import java.util.Optional;
 
-/** A command of calls.proto. It keeps the parsed message, and not its bytes. */
-record TypedCommand<Q extends Message>(String user, DeclaredCall<Q> declared, Q message)
+/**
+ * A command of calls.proto. It keeps the parsed message, and not its bytes.
+ *
+ * @param namesake the company whose name it may have in place of a symbol
+ */
+record TypedCommand<Q extends Message>(
+    String user, DeclaredCall<Q> declared, Q message, Optional<Company> namesake)
     implements TradingRequest {
 
   /** Throws {@link IllegalArgumentException} if the command is malformed. */
   static <Q extends Message> TypedCommand<Q> parse(DeclaredCall<Q> declared, Command command) {
     return new TypedCommand<>(
-        command.getUser(), declared, TypedCalls.parse(declared, command.getCall()));
+        command.getUser(),
+        declared,
+        TypedCalls.parse(declared, command.getCall()),
+        Optional.empty());
+  }
+
+  TypedCommand<Q> withNamesake(Optional<Company> company) {
+    return new TypedCommand<>(user, declared, message, company);
+  }
+
+  /** Whether it halts, splits or settles its symbol, which succeeds for one that nobody trades. */
+  boolean actsOnAnySymbol() {
+    return message instanceof HaltSymbolRequest
+        || message instanceof SplitSymbolRequest
+        || message instanceof SettleSymbolRequest;
   }
 
   /** What the storage format must have. */

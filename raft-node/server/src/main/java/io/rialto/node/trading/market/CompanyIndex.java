@@ -23,6 +23,12 @@ public final class CompanyIndex {
   /** With one error, a shorter text is like too many tickers. */
   private static final int NEAR_TICKER_LENGTH_MIN = 3;
 
+  /** One or two letters begin too many names to mean one. */
+  private static final int NAME_LENGTH_MIN = 3;
+
+  /** A shorter text that is one error away from a name is more likely an unlisted symbol. */
+  private static final int NEAR_NAME_LENGTH_MIN = 5;
+
   /** How a text fits a company, with its rank for a shipped one and for a provider's; 0 is best. */
   private enum Fit {
     TICKER(0, 2),
@@ -73,6 +79,17 @@ public final class CompanyIndex {
         best = Math.min(best, rankOf(fit(otherNames.get(other), typed, Fit.WORD_BEGINS)));
       }
       return best;
+    }
+
+    boolean isNamed(String typed) {
+      return Stream.concat(Stream.of(name), otherNames.stream())
+          .anyMatch(
+              each ->
+                  switch (each.match(typed)) {
+                    case WHOLE, BEGINNING, LATER_WORD -> typed.length() >= NAME_LENGTH_MIN;
+                    case NEARLY_WHOLE, NEARLY_PART -> typed.length() >= NEAR_NAME_LENGTH_MIN;
+                    case NONE -> false;
+                  });
     }
 
     /** Without its punctuation, a ticker is as good as a name: BRKB may be another stock. */
@@ -152,6 +169,17 @@ public final class CompanyIndex {
   /** The company of a symbol in any spelling. */
   public Optional<Company> find(String symbol) {
     return Optional.ofNullable(byStock.get(SymbolSpelling.canonical(symbol))).map(Entry::company);
+  }
+
+  /** The company whose name somebody has typed for its symbol; empty for a listed symbol. */
+  public Optional<Company> namedBy(String symbol, SymbolRules rules) {
+    if (find(symbol).isPresent()) {
+      return Optional.empty();
+    }
+    String typed = SearchKey.of(symbol).letters();
+    return search(symbol, entries.size(), rules).stream()
+        .filter(match -> byStock.get(SymbolSpelling.canonical(match.getSymbol())).isNamed(typed))
+        .findFirst();
   }
 
   /** The best matches first, among the companies whose symbols the rules accept. */

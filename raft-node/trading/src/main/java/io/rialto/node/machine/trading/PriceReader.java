@@ -54,6 +54,23 @@ public final class PriceReader {
     return quote != null && new Listings(state).counts(quote);
   }
 
+  /** Whether the symbol has a quote, also an outdated one, or a halt, or has had an action. */
+  public static boolean isKnown(StateReader state, String symbol) {
+    Listings listings = new Listings(state);
+    return QuoteBoard.newest(state, symbol) != null
+        || listings.halt(symbol).isPresent()
+        || !listings.of(symbol).equals(Listing.NONE);
+  }
+
+  /**
+   * Whether a symbol without a quote may have orders or holders. Shares are bought at a quote, so
+   * it has no holders unless quotes have been evicted.
+   */
+  public static boolean mayBeInUse(Chassis chassis, String symbol) {
+    return isArmed(chassis, symbol)
+        || Trading.quoteTimes(chassis).size() >= MachineLimits.QUOTES_KEPT;
+  }
+
   /** Whether any account has shares. */
   public static boolean hasHoldings(StateReader state) {
     boolean[] found = {false};

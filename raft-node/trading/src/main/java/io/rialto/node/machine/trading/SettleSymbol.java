@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.shape.SymbolRules;
@@ -39,6 +40,11 @@ final class SettleSymbol implements CallRule.OfCommand<SettleSymbolRequest> {
   @Override
   public String symbol(SettleSymbolRequest request) {
     return request.getSymbol().toUpperCase(Locale.ROOT);
+  }
+
+  @Override
+  public boolean isIdTaken(SettleSymbolRequest request, String user, StateReader state) {
+    return ReceiptFolder.ofActions(state).named(request.getClientId()).isPresent();
   }
 
   @Override

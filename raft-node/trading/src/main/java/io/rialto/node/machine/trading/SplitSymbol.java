@@ -61,6 +61,11 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
   }
 
   @Override
+  public boolean isIdTaken(SplitSymbolRequest request, String user, StateReader state) {
+    return ReceiptFolder.ofActions(state).named(request.getClientId()).isPresent();
+  }
+
+  @Override
   public Optional<Answer> decided(SplitSymbolRequest request, Invocation call) {
     return call.parts().actions().decided(terms(request).build());
   }

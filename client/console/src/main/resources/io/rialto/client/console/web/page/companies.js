@@ -57,22 +57,6 @@ async function readCompanies(method, request) {
 /** @param {string} text @returns {Promise<Company[]>} the best match first */
 export const searchCompanies = async (text) => (await readCompanies("SearchCompanies", { text, limit: MATCHES_MAX })).companies;
 
-/**
- * Throws for a company's name, which a halt, a split or a settlement would take for the symbol of a stock that nobody holds.
- *
- * @param {string} symbol passes if a list has it, if it has ever had a price, or if no company's name matches it
- */
-export async function requireSymbol(symbol) {
-  /** @param {unknown} failure */
-  const unlessRefused = (failure) => {
-    if (!(failure instanceof Refused)) throw failure;
-  };
-  const matches = (await searchCompanies(symbol).catch(unlessRefused)) ?? [];
-  if (matches.length === 0 || matches.some((match) => stockOf(match.symbol) === stockOf(symbol))) return;
-  if (await query("GetQuote", { symbol }).catch(unlessRefused)) return;
-  throw new Error(`No stock has the symbol ${symbol}. Did you mean ${matches[0].symbol} (${matches[0].name})?`);
-}
-
 /** The shipped list, by sector and name. */
 export const directory = () => polled("directory", DIRECTORY_MILLIS, async () => (await readCompanies("ListCompanies", { withoutPrices: true })).companies);
 

@@ -2,7 +2,6 @@
 import { html } from "./lit-html.js";
 import { ORIGIN, adminPage, field, panel, tell, when } from "./admin.js";
 import { call, halts, polled, query } from "./calls.js";
-import { requireSymbol } from "./companies.js";
 import { confirmed } from "./dialog.js";
 import { action, once, submit } from "./gesture.js";
 import { accountMeant } from "./logins.js";
@@ -113,7 +112,6 @@ function form(name, verb, step, ...fields) {
     const { symbol = "", ...typed } = submitted(event);
     tell("");
     try {
-      if (symbol !== "") await requireSymbol(typedSymbol(symbol));
       if (await step({ ...typed, symbol: typedSymbol(symbol) })) element.reset();
     } catch (failure) {
       tell(failure);
