@@ -126,6 +126,25 @@ class PageTest {
   }
 
   @Test
+  void aViewHasItsRequestsMadeAfterRenderingAndIsReportedIfItMakesOne() {
+    page.getByText("Commands/s").click();
+    assertThat(page.locator("rialto-chart canvas")).isVisible();
+    assertThat(complaints).isEmpty();
+
+    page.evaluate(
+        """
+        async () => {
+          const [{ ask }, { change, whenChanged }] = [await import("./link.js"), await import("./state.js")];
+          whenChanged(() => ask("who", {}));
+          change({});
+        }
+        """);
+
+    page.waitForCondition(() -> !complaints.isEmpty());
+    assertThat(complaints.getFirst()).contains("rendering has started a request");
+  }
+
+  @Test
   void aCallThatWasHeldUpIsRefusedButAWrongClockIsCorrected() {
     String ask =
         """

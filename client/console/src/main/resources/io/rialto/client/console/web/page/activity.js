@@ -6,7 +6,7 @@ import { Archived, auditLog, auditLogAddress } from "./audit-log.js";
 import { download, textCell } from "./csv.js";
 import { whole } from "./figures.js";
 import { moment } from "./profit.js";
-import { change, say, state } from "./state.js";
+import { afterRendering, change, say, state } from "./state.js";
 import { table } from "./table.js";
 
 /** @typedef {import("./ledger.js").Entry} Entry */
@@ -90,7 +90,7 @@ export function news() {
 
 export function activity() {
   // One entry beyond the page shows that there is an older page.
-  void auditLog().catchUp((pageNumber + 1) * PAGE_ENTRIES + 1);
+  afterRendering(() => auditLog().catchUp((pageNumber + 1) * PAGE_ENTRIES + 1));
   const { entries, trouble, notice, from } = auditLog();
   const pages = Math.max(1, Math.ceil(entries.length / PAGE_ENTRIES));
   pageNumber = Math.min(pageNumber, pages - 1);

@@ -1,6 +1,6 @@
 // Reads the shown account's audit log: the latest page first, then what follows it, and older pages on request.
 import { entriesOf } from "./ledger.js";
-import { place } from "./link.js";
+import { httpRequest, place } from "./link.js";
 import { change, state } from "./state.js";
 
 /** @typedef {import("./ledger.js").AuditEvent} AuditEvent */
@@ -36,7 +36,7 @@ export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encode
  */
 async function read(user, range) {
   const address = `${auditLogAddress(user)}&fills=1&quotes=0&${range}`;
-  const response = await fetch(address, { credentials: "include", signal: AbortSignal.timeout(READ_MILLIS) });
+  const response = await httpRequest(address, { signal: AbortSignal.timeout(READ_MILLIS) });
   if (response.status === 403) throw new Unreadable("You may not see this account's activity.");
   if ([409, 502].includes(response.status) && response.headers.get("Content-Type")?.startsWith("text/plain")) {
     throw new Archived((await response.text()).trim().replace(/^./u, (first) => first.toUpperCase()));

@@ -1,7 +1,7 @@
 // The typed calls of calls.proto, in Protocol Buffers' JSON: 64-bit numbers are strings.
 import { Refused, ask } from "./link.js";
 import { deliver, newRequestId } from "./orders.js";
-import { change, isTrading, state } from "./state.js";
+import { afterRendering, change, isTrading, state } from "./state.js";
 
 /**
  * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
@@ -49,7 +49,9 @@ export async function call(method, user, request, origin, success) {
   return answer;
 }
 
-/** The least recently shown first. @type {Map<string, { value: any, fault: string, dueAt: number, version: string, isLoading: boolean }>} */
+/** @typedef {{ value: any, fault: string, dueAt: number, version: string, isLoading: boolean }} Poll */
+
+/** The least recently shown first. @type {Map<string, Poll>} */
 const polls = new Map();
 let refreshes = 0;
 
@@ -60,7 +62,8 @@ export function refresh() {
 }
 
 /**
- * Keeps a value current for as long as it is rendered. The page renders each second, and not at all while it is hidden.
+ * Returns what is known of a value, and has it read afterwards if that is due. So it stays current for as long as it is rendered.
+ * The page renders each second, and not at all while it is hidden.
  *
  * @template T
  * @param {string} key
@@ -74,10 +77,15 @@ export function polled(key, everyMillis, load, version = "") {
   polls.delete(key);
   polls.set(key, poll);
   if (polls.size > POLLS_MAX) polls.delete([...polls.keys()][0]);
-  const wanted = `${refreshes} ${version}`;
-  if (poll.isLoading || (poll.version === wanted && performance.now() < poll.dueAt)) return poll;
-  Object.assign(poll, { isLoading: true, version: wanted });
-  /** @param {T | null} value @param {string} fault @param {number} waitMillis */
+  afterRendering(() => readIfDue(poll, everyMillis, load, `${refreshes} ${version}`));
+  return poll;
+}
+
+/** @param {Poll} poll @param {number} everyMillis @param {() => Promise<unknown>} load @param {string} version */
+function readIfDue(poll, everyMillis, load, version) {
+  if (poll.isLoading || (poll.version === version && performance.now() < poll.dueAt)) return;
+  Object.assign(poll, { isLoading: true, version });
+  /** @param {unknown} value @param {string} fault @param {number} waitMillis */
   const keep = (value, fault, waitMillis) => {
     Object.assign(poll, { value, fault, dueAt: performance.now() + waitMillis, isLoading: false });
     change({});
@@ -87,7 +95,6 @@ export function polled(key, everyMillis, load, version = "") {
     (failure) =>
       failure instanceof Refused ? keep(null, failure.message, everyMillis) : keep(poll.value, "the cluster does not answer", AGAIN_MILLIS),
   );
-  return poll;
 }
 
 export const mayQuery = () => isTrading() && state.who !== null && (!state.who.isClosed || state.who.user !== "");

@@ -3,7 +3,7 @@
 import { html } from "./lit-html.js";
 import { clock, duration, heat, percent, rate, whole } from "./figures.js";
 import { ask } from "./link.js";
-import { change, state } from "./state.js";
+import { afterRendering, change, state } from "./state.js";
 
 /**
  * @typedef {{ startSecond: number, stepSeconds: number, figures: Record<string, (number | null)[]> }} Past
@@ -83,7 +83,7 @@ class Chart extends HTMLElement {
   set wanted(wanted) {
     if (wanted !== this.#wanted) {
       this.#wanted = wanted;
-      void this.#read();
+      afterRendering(() => this.#read());
     }
   }
 

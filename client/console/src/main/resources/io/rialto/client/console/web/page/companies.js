@@ -3,7 +3,7 @@ import { html } from "./lit-html.js";
 import { mayQuery, polled, query } from "./calls.js";
 import { Refused } from "./link.js";
 import { learnSource } from "./price-source.js";
-import { change } from "./state.js";
+import { afterRendering, change } from "./state.js";
 import { stockOf } from "./stocks.js";
 
 /**
@@ -65,6 +65,8 @@ const wanted = new Set();
 let isReadingNames = false;
 
 async function readNames() {
+  if (isReadingNames) return;
+  isReadingNames = true;
   const symbols = [...wanted].slice(0, BATCH_MAX);
   wanted.clear();
   try {
@@ -91,8 +93,7 @@ export function companyOf(symbol) {
   const stock = stockOf(symbol);
   if (companies.has(stock) || !SYMBOL.test(stock) || !mayQuery()) return companies.get(stock);
   if (wanted.size < BATCH_MAX) wanted.add(stock);
-  if (!isReadingNames) queueMicrotask(readNames);
-  isReadingNames = true;
+  afterRendering(readNames);
   return undefined;
 }
 

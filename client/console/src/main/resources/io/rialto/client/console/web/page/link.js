@@ -1,4 +1,5 @@
 // Keeps the page connected: to its own console, and while that is gone to another one of the cluster.
+import { isRendering } from "./state.js";
 
 const AGAIN_MILLIS = 300;
 const POLL_MILLIS = 1_000;
@@ -50,13 +51,18 @@ function turnFrom(failed) {
   }
 }
 
+/** Every request goes through here. One that a view starts is a bug, and is reported as one. @param {string} address @param {RequestInit} options */
+export function httpRequest(address, options) {
+  if (isRendering()) reportError(new Error(`rendering has started a request for ${address}: see afterRendering`));
+  return fetch(address, { credentials: "include", ...options });
+}
+
 /** Each attempt has a timestamp, so that the console refuses one that was held up. @param {string} call @param {object} question */
 async function post(call, question) {
   const asked = current;
   try {
-    return await fetch(`${asked}/call/${call}`, {
+    return await httpRequest(`${asked}/call/${call}`, {
       method: "POST",
-      credentials: "include",
       headers: { "Content-Type": "application/json" },
       body: JSON.stringify({ ...question, sentMillis: Date.now() + clockOffsetMillis }),
       signal: AbortSignal.timeout(ANSWER_MILLIS),

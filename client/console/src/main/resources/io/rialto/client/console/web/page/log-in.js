@@ -3,7 +3,7 @@ import { html } from "./lit-html.js";
 import { NAME_RULE, open, userFault } from "./account.js";
 import { Busy, HOME, Refused, ask, place } from "./link.js";
 import { finishLogOut, isLoggingOut } from "./log-out.js";
-import { change, firstView, isTrading, say, state, submitted } from "./state.js";
+import { afterRendering, change, firstView, isTrading, say, state, submitted } from "./state.js";
 
 const REFUSALS = new Map([
   ["WRONG_PASSWORD", "Wrong name or password."],
@@ -195,8 +195,9 @@ export function join() {
   if (place() !== HOME) {
     return html`<p class="panel log-in">This console is unreachable. <a href="${place()}/${location.hash}">Join at another one</a>.</p>`;
   }
-  if (checked.secret !== invitationInAddress()) checkInvitation(invitationInAddress());
-  if (checked.refusal === null) return html`<p class="empty">Checking the invitation…</p>`;
+  const isChecked = checked.secret === invitationInAddress();
+  if (!isChecked) afterRendering(() => checkInvitation(invitationInAddress()));
+  if (!isChecked || checked.refusal === null) return html`<p class="empty">Checking the invitation…</p>`;
   if (checked.refusal !== "") {
     return html`<section class="panel log-in" aria-labelledby="log-in">
       <h2 id="log-in">This invitation cannot be used</h2>

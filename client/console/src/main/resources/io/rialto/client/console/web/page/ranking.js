@@ -8,7 +8,7 @@ import { download } from "./csv.js";
 import { freshPrices } from "./exports.js";
 import { clock, whole } from "./figures.js";
 import { action } from "./gesture.js";
-import { ask, place } from "./link.js";
+import { ask, httpRequest, place } from "./link.js";
 import { seesAllAccounts } from "./log-in.js";
 import { amountOf, moment, percentOf, priceAge, recentMoment, signed } from "./profit.js";
 import { scoreboard } from "./scoreboard.js";
@@ -56,7 +56,7 @@ async function readRankingCsv(final) {
 /** @param {string} name of a file that the console serves */
 async function readFile(name) {
   const isStale = name === "holdings.csv" && (await freshPrices(progress)).stale;
-  const response = await fetch(`${place()}/${name}${isStale ? "?stale=true" : ""}`, { credentials: "include" });
+  const response = await httpRequest(`${place()}/${name}${isStale ? "?stale=true" : ""}`, {});
   if (response.ok) return response.blob();
   throw new Error(response.headers.get("Content-Type")?.includes("json") ? (await response.json()).message : await response.text());
 }

@@ -5,7 +5,7 @@ import { userFault } from "./account.js";
 import { polled } from "./calls.js";
 import { whole } from "./figures.js";
 import { once, submit } from "./gesture.js";
-import { Refused, ask, place } from "./link.js";
+import { Refused, ask, httpRequest, place } from "./link.js";
 import { deliver, latest, newRequestId } from "./orders.js";
 import { replyView } from "./reply-view.js";
 import { Unfit, newDraft, valueOf } from "./request-draft.js";
@@ -46,7 +46,7 @@ export const serviceName = () => state.stateMachine?.name || "Service";
 
 /** @returns {Promise<Schema>} */
 async function readSchema() {
-  const response = await fetch(`${place()}/forms.json`, { signal: AbortSignal.timeout(READ_MILLIS_MAX) });
+  const response = await httpRequest(`${place()}/forms.json`, { signal: AbortSignal.timeout(READ_MILLIS_MAX) });
   if (!response.ok) throw new Error(response.statusText);
   const schema = await response.json();
   // Another console of the cluster may not know the jar yet.

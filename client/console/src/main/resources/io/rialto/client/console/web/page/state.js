@@ -114,6 +114,33 @@ export const state = {
 let show = () => {};
 let isDue = false;
 
+/** What the rendering in progress has asked for; null at any other time. @type {(() => unknown)[] | null} */
+let effects = null;
+
+export const isRendering = () => effects !== null;
+
+/**
+ * Rendering only turns the state into a page. A view that needs something done, such as a request, says so with this.
+ *
+ * @param {() => unknown} effect runs once the page is complete, or at once if none is being rendered
+ */
+export function afterRendering(effect) {
+  if (effects) effects.push(effect);
+  else effect();
+}
+
+function render() {
+  /** @type {(() => unknown)[]} */
+  const asked = [];
+  effects = asked;
+  try {
+    show();
+  } finally {
+    effects = null;
+  }
+  for (const effect of asked) effect();
+}
+
 /** @param {() => void} shown called soon after each change, once for many */
 export function whenChanged(shown) {
   show = shown;
@@ -127,7 +154,7 @@ export function change(news) {
     requestAnimationFrame(() => {
       isDue = false;
       const focused = document.activeElement;
-      show();
+      render();
       // A browser drops the focus of a row that changes places.
       if (focused instanceof HTMLElement && focused !== document.activeElement) focused.focus({ preventScroll: true });
     });
