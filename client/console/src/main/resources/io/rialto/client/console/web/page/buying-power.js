@@ -11,7 +11,7 @@ import { quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
- * @typedef {{ shares?: string, limitedBy: string, positionRoomCents?: string }} BuyingPower as in calls.proto
+ * @typedef {import("./call-types.js").BuyingPower} BuyingPower
  */
 
 const POLL_MILLIS = 5_000;

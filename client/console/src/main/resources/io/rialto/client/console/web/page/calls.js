@@ -1,15 +1,14 @@
 // The typed calls of calls.proto, in Protocol Buffers' JSON: 64-bit numbers are strings.
+// `npm run check-page` generates their types from that schema, and checks the page against them.
 import { Refused, ask } from "./link.js";
 import { deliver, newRequestId } from "./orders.js";
 import { afterRendering, change, isTrading, state } from "./state.js";
 
 /**
- * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
- *   ranking: string, marketOrderWaitMillis: string, sourceDelayMillis: string, priceIntervalMillis: string,
- *   clientIdRetentionMillis: string, opensMillis: string, closesMillis: string, dailyClosing: string,
- *   positionLimitPercent: number, contestName: string, recentPriceMillis: string }} Rules
- * @typedef {{ symbol: string, reason: string, sinceMillis: string, fromPriceCents: string, toPriceCents: string,
- *   actionId: string }} Halt
+ * @typedef {import("./call-types.js").Commands} Commands
+ * @typedef {import("./call-types.js").Halt} Halt
+ * @typedef {import("./call-types.js").Queries} Queries
+ * @typedef {import("./call-types.js").Rules} Rules
  */
 
 const SETTINGS_MILLIS = 5_000;
@@ -19,10 +18,11 @@ const POLLS_MAX = 100;
 /**
  * A read, which is linearizable unless it asks for less.
  *
- * @param {string} method
- * @param {object} request
+ * @template {keyof Queries} M
+ * @param {M} method
+ * @param {Queries[M]["request"]} request
  * @param {"stale"} [consistency]
- * @returns {Promise<any>} the reply; fails with Refused, whose cause is the reason, or with another error if asking again may help
+ * @returns {Promise<Queries[M]["reply"]>} the reply; fails with Refused, whose cause is the reason, or with another error if asking again may help
  */
 export async function query(method, request = {}, consistency = undefined) {
   const { kind, name, detail, message, reply } = await ask("method", { method, request, consistency });
@@ -33,11 +33,12 @@ export async function query(method, request = {}, consistency = undefined) {
 /**
  * Sends a command, and repeats it until its outcome is known.
  *
- * @param {string} method
+ * @template {keyof Commands} M
+ * @param {M} method
  * @param {string} user
- * @param {object} request
+ * @param {Commands[M]["request"]} request
  * @param {string} origin the part of the page that shows the outcome
- * @param {(reply: any) => string} success what the outcome says when the command is done
+ * @param {(reply: Commands[M]["reply"]) => string} success what the outcome says when the command is done
  */
 export async function call(method, user, request, origin, success) {
   const requestId = newRequestId();

@@ -15,11 +15,8 @@ import { isAdministrator } from "./state.js";
 import { table } from "./table.js";
 
 /**
- * @typedef {{ number: string, final: boolean, status: string, waitsUntilMillis: string, symbols: string, waitingSymbols: string,
- *   accounts: string, roundMillis: string, corrections: string, correctedMillis: string }} Closing
- * @typedef {{ symbol: string, priceCents?: string, priceTimeMillis: string, problem: string, previousPriceCents?: string,
- *   previousPriceTimeMillis: string }} ClosingPrice
- * @typedef {{ closing: Closing, prices: ClosingPrice[], timeMillis: string }} ClosingPage
+ * @typedef {import("./call-types.js").ClosingPrice} ClosingPrice
+ * @typedef {import("./call-types.js").ClosingPage} ClosingPage
  */
 
 const LISTED_MAX = 10;
@@ -131,8 +128,8 @@ function decisions(stocks) {
 const undecided = (stocks) =>
   stocks.length === 0 ? "" : html`<details><summary>An administrator decides ${whole(stocks.length)} of the prices</summary>${waitingStocks(stocks)}</details>`;
 
-/** @param {ClosingPage} page */
-function pricing({ closing, prices, timeMillis }) {
+/** @param {import("./call-types.js").Closing} closing @param {ClosingPage} page */
+function pricing(closing, { prices, timeMillis }) {
   const [all, waiting] = [Number(closing.symbols), Number(closing.waitingSymbols)];
   const isDelayOver = Number(timeMillis) > Number(closing.waitsUntilMillis);
   const troubled = prices.filter(({ problem }) => problem !== "");
@@ -148,5 +145,5 @@ function pricing({ closing, prices, timeMillis }) {
 export const closingProgress = (page) =>
   html`<section id="closing" class="panel" aria-label="Final closing">
     <h2>The final ranking is being worked out</h2>
-    ${page && (page.closing.status === "pricing" ? pricing(page) : html`<p>${whole(Number(page.closing.accounts))} accounts are valued so far.</p>`)}
+    ${page?.closing && (page.closing.status === "pricing" ? pricing(page.closing, page) : html`<p>${whole(Number(page.closing.accounts))} accounts are valued so far.</p>`)}
   </section>`;

@@ -7,13 +7,9 @@ import { afterRendering, change } from "./state.js";
 import { stockOf } from "./stocks.js";
 
 /**
- * As in calls.proto.
- *
- * @typedef {{ symbol: string, name: string, sector: string, priceCents?: string, priceTimeMillis?: string,
- *   previousCloseCents?: string }} Company
- * @typedef {{ timeMillis: string, priceCents: string }} PricePoint
- * @typedef {{ range: string, untilMillis: string, logged: PricePoint[], simulated: PricePoint[], beforeStart: PricePoint[],
- *   previousCloseCents?: string, incomplete: boolean }} PriceSeries
+ * @typedef {import("./call-types.js").Company} Company
+ * @typedef {import("./call-types.js").Queries} Queries
+ * @typedef {import("./call-types.js").PriceSeries} PriceSeries
  */
 
 /** For display: no order fills at it. @typedef {{ cents: number, time: number, previousCents?: number }} ShownPrice */
@@ -40,14 +36,18 @@ function remember(map, symbol, value) {
   if (map.size > REMEMBERED_MAX) map.delete([...map.keys()][0]);
 }
 
-/** @param {string} method @param {object} request */
+/**
+ * @template {"ListCompanies" | "SearchCompanies" | "GetPriceSeries"} M
+ * @param {M} method
+ * @param {Queries[M]["request"]} request
+ */
 async function read(method, request) {
   const reply = await query(method, request, "stale");
   learnSource(reply.source, reply.priceModel);
   return reply;
 }
 
-/** @param {string} method @param {object} request @returns {Promise<{ companies: Company[], incomplete: boolean }>} */
+/** @template {"ListCompanies" | "SearchCompanies"} M @param {M} method @param {Queries[M]["request"]} request */
 async function readCompanies(method, request) {
   const reply = await read(method, request);
   for (const company of reply.companies) remember(companies, company.symbol, company);
@@ -71,7 +71,7 @@ async function readNames() {
   wanted.clear();
   try {
     await readCompanies("ListCompanies", { symbols, withoutPrices: true });
-    for (const symbol of symbols) if (!companies.has(symbol)) remember(companies, symbol, { symbol, name: "", sector: "" });
+    for (const symbol of symbols) if (!companies.has(symbol)) remember(companies, symbol, { symbol, name: "", sector: "", fromPath: false });
     isReadingNames = false;
   } catch {
     // Symbols stand alone until then.
@@ -132,7 +132,6 @@ export const pollPrices = (symbols) =>
  */
 export function priceSeries(symbol, range, version) {
   const load = async () => {
-    /** @type {PriceSeries} */
     const series = await read("GetPriceSeries", { symbol, range });
     const ends = [series.logged, series.simulated, series.beforeStart].flatMap((points) => points.slice(-1));
     const [last] = ends.sort((one, other) => Number(other.timeMillis) - Number(one.timeMillis));

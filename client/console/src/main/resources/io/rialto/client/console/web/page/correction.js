@@ -9,8 +9,8 @@ import { MONEY, actor } from "./settings.js";
 import { SHOWN_MAX } from "./standings.js";
 
 /**
- * @typedef {import("./closing.js").ClosingPrice & { warning: string }} Stock
- * @typedef {import("./standings.js").RankingPage} RankingPage
+ * @typedef {import("./call-types.js").ClosingPrice & { warning: string }} Stock
+ * @typedef {import("./call-types.js").RankingPage} RankingPage
  */
 
 const ITEMS_MAX = 100;
@@ -64,7 +64,6 @@ function requestOf(typed) {
 
 /** @param {RankingPage} ranking @returns {Promise<Stock[]>} those with a warning first */
 async function readStocks({ closing, warnings = [] }) {
-  /** @type {import("./closing.js").ClosingPage} */
   const { prices } = await query("GetClosing", { number: closing?.number, limit: SHOWN_MAX });
   const reasons = new Map(warnings.map(({ symbol, reason }) => [symbol, reason]));
   return prices.map((price) => ({ ...price, warning: reasons.get(price.symbol) ?? "" })).sort((one, other) => Number(!one.warning) - Number(!other.warning));

@@ -12,7 +12,7 @@ import { heldSpelling, quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
- * @typedef {import("./buying-power.js").BuyingPower} BuyingPower
+ * @typedef {import("./call-types.js").BuyingPower} BuyingPower
  * @typedef {Pick<Ticket, "type" | "side" | "symbol">} Terms
  * @typedef {{ fault: string, isComplete: boolean, limit: string, shares: number | null,
  *   total: bigint | null, basis: string, warnings: string[] }} Estimate

@@ -15,7 +15,7 @@ import { dayPercent, daySpan } from "./series-chart.js";
 import { change, state } from "./state.js";
 import { stockOf } from "./stocks.js";
 
-/** @typedef {import("./companies.js").Company} Company */
+/** @typedef {import("./call-types.js").Company} Company */
 
 const search = new CompanySearch("market-search", (symbol) => {
   search.hold("");

@@ -23,13 +23,13 @@ import { table } from "./table.js";
 
 const SIDES = ["BUY", "SELL"];
 
-/** @param {import("./portfolio.js").Order} order @returns {OpenOrder} */
+/** @param {import("./call-types.js").Order} order @returns {OpenOrder} */
 function placed(order) {
   const { id, symbol, side, type, priceCents } = order;
   const size = `${whole(Number(order.shares))} ${symbol}`;
   const name = `${type} ${side} of ${size}${type === "market" ? "" : ` at ${dollars(priceCents)}`}`;
   const until = Number(order.fillsUntilMillis) || Number(order.expiresMillis);
-  const done = (/** @type {any} */ reply) => `${reply.order.status === "open" ? "Cancel requested" : "Canceled"}: ${name}.`;
+  const done = (/** @type {import("./call-types.js").OrderReply} */ reply) => `${reply.order.status === "open" ? "Cancel requested" : "Canceled"}: ${name}.`;
   return {
     key: id,
     side: side.toUpperCase(),

@@ -11,7 +11,7 @@ import { state } from "./state.js";
 import { quoteOf } from "./stocks.js";
 import { ORDINARY_WAIT_MILLIS, fillEstimate } from "./waits.js";
 
-/** @typedef {import("./portfolio.js").Order} Order */
+/** @typedef {import("./call-types.js").Order} Order */
 
 const MISSING_MILLIS = 5_000;
 

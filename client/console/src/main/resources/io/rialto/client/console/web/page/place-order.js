@@ -34,7 +34,7 @@ export function unsettledOrder() {
   }
 }
 
-/** A repeated client id gets the order as it is now. @param {{ order: import("./portfolio.js").Order }} reply */
+/** A repeated client id gets the order as it is now. @param {{ order: import("./call-types.js").Order }} reply */
 function placed({ order: { status, type, side, shares, symbol, priceCents, fillPriceCents } }) {
   const size = `${whole(Number(shares))} ${symbol}`;
   if (status === "filled") {
@@ -50,6 +50,7 @@ async function place(review) {
   const key = storageKey();
   review.isInDoubt = true;
   store(key, review);
+  /** @type {import("./call-types.js").PlaceOrderRequestInput} */
   const request = { clientId, symbol, side: side.toLowerCase(), shares, type, priceCents: cents(limit || "0"), expiresMillis };
   const answer = await call("PlaceOrder", state.person, request, "ticket", placed);
   // Such an answer says nothing of an earlier Confirm.

@@ -3,17 +3,8 @@ import { polled, query } from "./calls.js";
 import { state } from "./state.js";
 
 /**
- * As in calls.proto; an absent figure is unknown.
- *
- * @typedef {string | bigint} Int64
- * @typedef {{ symbol: string, shares: Int64, costCents?: Int64, priceCents?: Int64, priceTimeMillis: string | number,
- *   valueCents?: Int64, unrealizedCents?: Int64 }} Position
- * @typedef {{ user: string, cashCents: Int64, valueCents?: Int64, priceTimeMillis: string | number, grossDepositsCents?: Int64,
- *   netDepositsCents?: Int64, realizedCents?: Int64, unrealizedCents?: Int64, profitCents?: Int64, returnPpm?: Int64,
- *   resets?: Int64, positions: Position[] }} Portfolio
- * @typedef {{ id: string, symbol: string, side: string, shares: string, type: string, priceCents: string, expiresMillis: string,
- *   status: string, createdMillis: string, fillPriceCents: string, reservedCents: string, nextPrice: boolean,
- *   fillsUntilMillis: string, cancelRequestedMillis: string, stalePriceTimeMillis: string }} Order
+ * @typedef {import("./call-types.js").Portfolio} Portfolio
+ * @typedef {import("./call-types.js").Order} Order
  */
 
 const PORTFOLIO_MILLIS = 2_000;
@@ -49,4 +40,4 @@ async function readOpenOrders(user) {
 }
 
 /** Of a name that has no account yet. @returns {Portfolio} */
-const emptyPortfolio = () => ({ user: state.person, cashCents: 0n, valueCents: 0n, unrealizedCents: 0n, priceTimeMillis: 0, positions: [] });
+const emptyPortfolio = () => ({ user: state.person, cashCents: "0", valueCents: "0", unrealizedCents: "0", priceTimeMillis: "0", priceSource: "", resets: "0", positions: [] });

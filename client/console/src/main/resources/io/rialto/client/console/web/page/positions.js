@@ -19,7 +19,7 @@ import { showTicket, symbolButton } from "./watchlist.js";
 const total = (id, name, figure, note = "") =>
   html`<div><dt>${name}</dt><dd><span id=${id}>${figure ?? "–"}</span><small>${note}</small></dd></div>`;
 
-/** @param {import("./portfolio.js").Portfolio} valued */
+/** @param {import("./call-types.js").Portfolio} valued */
 function valueNote({ positions, priceTimeMillis }) {
   const unpriced = positions.find(({ priceCents }) => priceCents === undefined);
   if (unpriced) return `${unpriced.symbol} has no price`;
@@ -46,7 +46,7 @@ export function totals() {
   </dl>`;
 }
 
-/** @param {import("./portfolio.js").Position} position @param {number} available shares @param {ReturnType<typeof shownPortfolio>} account */
+/** @param {import("./call-types.js").Position} position @param {number} available shares @param {ReturnType<typeof shownPortfolio>} account */
 function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCents, unrealizedCents }, available, { value, isFinal }) {
   const inOrders = isFinal ? 0 : Number(shares) - available;
   const [accountCents, pricedAt] = [Number(value?.valueCents ?? 0), Number(priceTimeMillis)];
@@ -68,14 +68,15 @@ export function positions() {
   const { value, fault, isFinal, lacksPositions } = shown;
   const columns = ["Symbol", "#Shares", "#Avg. cost", "#Price", "#Value", "#P&L", "#Action"].slice(0, lacksPositions ? 3 : hasClosed() ? -1 : undefined);
   const available = new Map(state.account?.holdings.map((holding) => [holding.symbol, holding.available]));
-  /** The summary still has shares and costs while there is no quorum. @type {import("./portfolio.js").Position[]} */
+  /** The summary still has shares and costs while there is no quorum. @type {import("./call-types.js").Position[]} */
   const held =
     (lacksPositions ? null : value?.positions) ??
     (state.account?.holdings ?? []).map(({ symbol, shares, reserved, cost }) => ({
       symbol,
-      shares: BigInt(shares + reserved),
-      costCents: cost ? BigInt(cents(cost)) : undefined,
-      priceTimeMillis: 0,
+      shares: String(shares + reserved),
+      costCents: cost ? String(cents(cost)) : undefined,
+      priceTimeMillis: "0",
+      halted: false,
     }));
   return html`<section class="panel holdings" aria-labelledby="positions">
     <h2 id="positions">${isFinal && !lacksPositions ? "Final positions" : "Positions"} ${fault ? html`<small class="old">not current: ${fault}</small>` : ""} ${held.length > 0 ? simulatedTag() : ""}</h2>

@@ -3,7 +3,7 @@ import { html } from "./lit-html.js";
 import { moneyOfCents } from "./amounts.js";
 import { age } from "./figures.js";
 
-/** @typedef {import("./portfolio.js").Int64 | undefined} Figure undefined if it is unknown */
+/** @typedef {string | bigint | undefined} Figure undefined if it is unknown */
 
 /** A feed that is delayed by the usual 15 minutes stays below it. */
 export const OLD_PRICE_MILLIS = 20 * 60_000;
@@ -11,7 +11,7 @@ export const DAY_MILLIS = 86_400_000;
 
 const UNKNOWN = html`<span class="unknown">unknown</span>`;
 
-/** @param {import("./portfolio.js").Int64 | number} cents */
+/** @param {string | bigint | number} cents */
 export const dollars = (cents) => (BigInt(cents) < 0n ? `−${moneyOfCents(-BigInt(cents))}` : moneyOfCents(BigInt(cents)));
 
 /** @param {Figure} cents */

@@ -19,8 +19,8 @@ import { priceWarnings } from "./warnings.js";
 import { hasClassList, withRealName } from "./students.js";
 
 /**
- * @typedef {import("./standings.js").RankedAccount} RankedAccount
- * @typedef {import("./standings.js").RankingPage} RankingPage
+ * @typedef {import("./call-types.js").RankedAccount} RankedAccount
+ * @typedef {import("./call-types.js").RankingPage} RankingPage
  */
 
 const RANKING_MILLIS = 5_000;

@@ -13,11 +13,9 @@ import { table } from "./table.js";
 import { droppedStocks } from "./warnings.js";
 
 /**
- * @typedef {import("./calls.js").Halt} Halt
- * @typedef {{ timeMillis: string, fromPriceCents: string, toPriceCents: string }} UnhaltedMove
- * @typedef {{ id: string, type: string, user: string, symbol: string, newShares: number, oldShares: number, priceCents: string,
- *   status: string, reason: string, createdMillis: string, holdings: string, orders: string, cappedHoldings: string,
- *   boughtAfterMove?: UnhaltedMove }} Action
+ * @typedef {import("./call-types.js").Halt} Halt
+ * @typedef {import("./call-types.js").UnhaltedMove} UnhaltedMove
+ * @typedef {import("./call-types.js").Action} Action
  * @typedef {(fields: Record<string, string>) => Promise<boolean>} Step true if it was done; throws for bad input
  */
 
@@ -46,7 +44,12 @@ const boughtAfter = ({ timeMillis, fromPriceCents, toPriceCents }) =>
 const splitWarning = (move) =>
   move ? html`<p class="caution">${boughtAfter(move)} If that move was this split, cancel: their shares are new ones already.</p>` : "";
 
-/** @param {string} method @param {string} user @param {object} request */
+/**
+ * @template {"SplitSymbol" | "SettleSymbol" | "ResetAccount"} M
+ * @param {M} method
+ * @param {string} user
+ * @param {import("./call-types.js").Commands[M]["request"]} request
+ */
 async function begin(method, user, request) {
   const key = JSON.stringify([method, user, request]);
   const clientId = unsettled.get(key) ?? newRequestId();
@@ -164,7 +167,7 @@ function haltRow(halted, otherAction) {
 
 function dropped() {
   const stocks = droppedStocks();
-  const row = (/** @type {import("./warnings.js").PriceWarning} */ { symbol, priceCents = "0", priceTimeMillis }) => [
+  const row = (/** @type {import("./call-types.js").PriceWarning} */ { symbol, priceCents = "0", priceTimeMillis }) => [
     symbol,
     MONEY.write(priceCents),
     when(Number(priceTimeMillis)),

@@ -6,7 +6,7 @@ import { moment, period } from "./profit.js";
 import { SHOWN_MAX, standingIn } from "./standings.js";
 import { state } from "./state.js";
 
-/** @typedef {import("./standings.js").RankingPage} RankingPage */
+/** @typedef {import("./call-types.js").RankingPage} RankingPage */
 
 const WINNERS_NAMED_MAX = 2;
 const ORDINALS = new Intl.PluralRules("en", { type: "ordinal" });

@@ -8,7 +8,7 @@ import { percentOf, period, signed } from "./profit.js";
 import { change, state } from "./state.js";
 
 /**
- * @typedef {import("./companies.js").PriceSeries} PriceSeries
+ * @typedef {import("./call-types.js").PriceSeries} PriceSeries
  * @typedef {import("./companies.js").ShownPrice} ShownPrice
  * @typedef {import("./plot.js").Line} Line
  */
@@ -30,7 +30,7 @@ const drawings = new WeakMap();
 
 /** @param {PriceSeries} series */
 function draw({ range, beforeStart, simulated, logged }) {
-  /** @param {import("./companies.js").PricePoint[]} points @param {Line["kind"]} kind @param {string} note @returns {Line} */
+  /** @param {import("./call-types.js").PricePoint[]} points @param {Line["kind"]} kind @param {string} note @returns {Line} */
   const line = (points, kind, note) => ({ points: points.map((point) => [Number(point.timeMillis), Number(point.priceCents)]), kind, note });
   // Without a path, nothing is known between two quotes.
   const quotes = beforeStart.length + simulated.length > 0 ? line(logged, "dots", "quoted") : line(logged, "steps", "");

@@ -10,7 +10,7 @@ import { state, submitted } from "./state.js";
 import { parseTimeOfDay } from "./time-of-day.js";
 
 /**
- * @typedef {import("./calls.js").Rules} Rules
+ * @typedef {import("./call-types.js").Rules} Rules
  * @typedef {{ write: (value: string) => string, read: (typed: string) => string, choices?: string[], type?: string,
  *   isRequired?: boolean, lengthMax?: number }} Format `read` throws for bad input
  */

@@ -12,7 +12,7 @@ import { MOMENT, MONEY, actor } from "./settings.js";
 import { isAdministrator, state, submitted } from "./state.js";
 
 /**
- * @typedef {import("./calls.js").Rules} Rules
+ * @typedef {import("./call-types.js").Rules} Rules
  * @typedef {{ traders: number, otherAdministrators: string[] }} People
  * @typedef {{ title: string, isDone: boolean, isOptional?: boolean, body: () => unknown }} Step
  */
@@ -39,7 +39,7 @@ export function needsSetup() {
   return steps(/** @type {Rules} */ (rules()), value).some(({ isDone, isOptional }) => !isDone && !isOptional);
 }
 
-/** @param {string} name @param {string} verb @param {(typed: Record<string, string>) => object} request throws for bad input @param {unknown} fields */
+/** @param {string} name @param {string} verb @param {(typed: Record<string, string>) => import("./call-types.js").SetRulesRequestInput} request throws for bad input @param {unknown} fields */
 function rulesForm(name, verb, request, fields) {
   const save = async (/** @type {SubmitEvent} */ event) => {
     tell("");

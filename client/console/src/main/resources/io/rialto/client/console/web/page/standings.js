@@ -6,13 +6,9 @@ import { change, state } from "./state.js";
 import { readCurrentRanking } from "./warnings.js";
 
 /**
- * @typedef {import("./portfolio.js").Portfolio} Portfolio
- * @typedef {{ rank: string, portfolio: Portfolio, previousRank: string, profitChangeCents?: string, baselineRank: string,
- *   baselineProfitChangeCents?: string }} RankedAccount
- * @typedef {{ accounts: RankedAccount[], logIndex: string, timeMillis: string, total: string, previousClosingMillis: string,
- *   baselineClosingMillis: string, priceTimeMillis: string, warnings?: import("./warnings.js").PriceWarning[], warningsTotal: string,
- *   closing?: import("./closing.js").Closing, leftOut: string[] }} RankingPage
- * @typedef {{ timeMillis: string, final: boolean, portfolio: Portfolio }} ClosingValue
+ * @typedef {import("./call-types.js").Portfolio} Portfolio
+ * @typedef {import("./call-types.js").RankingPage} RankingPage
+ * @typedef {import("./call-types.js").ClosingValue} ClosingValue
  */
 
 const CLOSING_MILLIS = 3_000;
@@ -32,7 +28,7 @@ export function showMore() {
 
 export const seesRanking = () => ["viewer", "administrator"].includes(state.who?.role ?? "") || rules()?.ranking === "everyone";
 
-/** @returns {{ page: import("./closing.js").ClosingPage | null, isLoading: boolean }} with what it waits for; no page until it has begun */
+/** @returns {{ page: import("./call-types.js").ClosingPage | null, isLoading: boolean }} with what it waits for; no page until it has begun */
 export function finalClosing() {
   if (!hasClosed() || !seesRanking()) return { page: null, isLoading: false };
   const read = () => query("GetClosing", { waiting: true, limit: SHOWN_MAX });

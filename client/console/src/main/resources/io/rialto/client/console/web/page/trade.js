@@ -190,6 +190,7 @@ async function sendDeposit(event) {
   /** @type {HTMLFormElement} */ (event.target).reset();
   // Only a transfer has an id, by which the Class tab can take it back.
   if (state.who?.isClosed) {
+    /** @type {import("./call-types.js").MakeTransferRequestInput} */
     const request = { clientId: newRequestId(), type: "deposit", amountCents: cents(amount) };
     await call("MakeTransfer", state.person, request, "add", () => `${money(amount)} added.`);
   } else {

@@ -8,8 +8,8 @@ import { amountOf, recentMoment, signed } from "./profit.js";
 import { shownRanking, valueHistory } from "./standings.js";
 
 /**
- * @typedef {import("./standings.js").ClosingValue} ClosingValue
- * @typedef {import("./portfolio.js").Portfolio} Portfolio
+ * @typedef {import("./call-types.js").ClosingValue} ClosingValue
+ * @typedef {import("./call-types.js").Portfolio} Portfolio
  */
 
 /**

@@ -6,7 +6,7 @@ import { whole } from "./figures.js";
 import { dollars, moment } from "./profit.js";
 import { isAdministrator, state } from "./state.js";
 
-/** @typedef {{ symbol: string, reason: string, priceCents?: string, priceTimeMillis: string, marketClosed: boolean }} PriceWarning */
+/** @typedef {import("./call-types.js").PriceWarning} PriceWarning */
 
 /** Seldom, because reading a ranking spends the price budget on every held stock. */
 const DROPPED_MILLIS = 600_000;
@@ -25,7 +25,7 @@ const REASONS = new Map([
 /** Of the latest current ranking. @type {PriceWarning[]} */
 let latest = [];
 
-/** @param {number} limit @returns {Promise<import("./standings.js").RankingPage>} */
+/** @param {number} limit @returns {Promise<import("./call-types.js").RankingPage>} */
 export async function readCurrentRanking(limit) {
   const page = await query("GetRanking", { limit });
   latest = page.warnings ?? [];
@@ -49,7 +49,7 @@ function group(reason, stocks) {
     : html`<p>${title}: ${names}</p>`;
 }
 
-/** @param {import("./standings.js").RankingPage} page */
+/** @param {import("./call-types.js").RankingPage} page */
 export function priceWarnings({ warnings: all = [], warningsTotal, closing }) {
   const warnings = all.filter(({ marketClosed }) => !marketClosed);
   if (warnings.length === 0) return "";
