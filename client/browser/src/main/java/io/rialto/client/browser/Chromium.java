@@ -70,11 +70,22 @@ public final class Chromium implements AutoCloseable {
         node.isPresent()
             && program.isPresent()
             && Files.exists(console().resolve(DRIVER).resolve("cli.js"));
-    if (!isThere && "true".equals(System.getenv("RIALTO_CI"))) {
-      throw new AssertionError("CI installs Chromium, Node, and what package.json names");
-    }
-    assumeTrue(isThere, "needs Chromium, Node, and npm install in client/console");
+    require(isThere, "Chromium, Node, and npm install in client/console");
     return new Chromium(node.orElseThrow(), program.orElseThrow());
+  }
+
+  /** Node.js alone, for the page's tests that need no browser. It is required in the same way. */
+  public static Path node() {
+    Optional<Path> node = onPath("node");
+    require(node.isPresent(), "Node");
+    return node.orElseThrow();
+  }
+
+  private static void require(boolean isThere, String what) {
+    if (!isThere && "true".equals(System.getenv("RIALTO_CI"))) {
+      throw new AssertionError("CI installs " + what);
+    }
+    assumeTrue(isThere, "needs " + what);
   }
 
   /** Where {@code npm install} was run, from whichever module's folder a test is. */

@@ -51,11 +51,8 @@ import io.rialto.proto.trading.WatchReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -541,46 +538,22 @@ class ContestPageTest {
     assertThat(sent()).isEqualTo(Commands.call("root", expected.build()));
   }
 
-  /** What a function of the page returns for each text, or "refused" if it throws. */
-  private List<String> parsed(String module, String function, List<String> texts) {
-    Object results =
-        page.evaluate(
-            """
-        async ([module, name, texts]) => {
-          const parse = (await import(module))[name];
-          return texts.map((text) => { try { return parse(text); } catch { return "refused"; } });
-        }
-        """,
-            List.of(module, function, texts));
-    return ((List<?>) results).stream().map(Object::toString).toList();
+  private List<String> userFaults(List<String> names) {
+    Object faults =
+        page.evaluate("async (all) => all.map((await import('/account.js')).userFault)", names);
+    return ((List<?>) faults).stream().map(Object::toString).toList();
   }
 
   @Test
-  void aTimeOfDayIsLocalAndASuggestedNameIsValid() throws IOException {
-    page.clock().setFixedTime(THURSDAY);
+  void aSuggestedNameIsValid() throws IOException {
     open(Rules.newBuilder(), "#rules");
     Random random = new Random(1);
-    List<LocalTime> times = random.ints(200, 0, 1440).mapToObj(LocalTime.MIN::plusMinutes).toList();
-    for (String pattern : List.of("HH:mm", "h:mm a", "hh:mma")) {
-      List<String> typed =
-          times.stream().map(DateTimeFormatter.ofPattern(pattern, Locale.US)::format).toList();
-      assertThat(parsed("/time-of-day.js", "parseTimeOfDay", typed))
-          .isEqualTo(times.stream().map(time -> time + "-04:00").toList());
-    }
-    assertThat(
-            parsed(
-                "/time-of-day.js",
-                "parseTimeOfDay",
-                List.of("24:00", "13:00 PM", "16", "16:60", "16:30+15:00")))
-        .containsOnly("refused");
-
-    assertThat(parsed("/account.js", "userFault", List.of("José O’Neil")).get(0))
-        .endsWith("Try Jose_O'Neil");
+    assertThat(userFaults(List.of("José O’Neil")).get(0)).endsWith("Try Jose_O'Neil");
     List<String> names =
         Stream.generate(() -> "é" + new String(random.ints(99, 1, 0x250).toArray(), 0, 99))
             .limit(200)
             .toList();
-    assertThat(parsed("/account.js", "userFault", names))
+    assertThat(userFaults(names))
         .allMatch(fault -> CommandShape.checkUser(fault.replaceFirst(".* Try ", "")).isEmpty());
   }
 

@@ -291,67 +291,6 @@ class PageTest {
     assertThat(page.getByText("Add a host")).hasCount(0);
   }
 
-  @Test
-  void aCommitFromBeforeFormatSixGetsTheSymbolOfItsOrder() {
-    Object entries =
-        page.evaluate(
-            """
-            async () => (await import("/ledger.js")).entriesOf([
-              { tag: "userCommand", command: "BUY", stockSymbol: "OLD", transactionNum: "1" },
-              { tag: "userCommand", command: "BUY", stockSymbol: "NEW", transactionNum: "2" },
-              { tag: "systemEvent", command: "BUY", stockSymbol: "FAR", transactionNum: "0" },
-              { tag: "userCommand", command: "CANCEL_BUY" },
-              { tag: "userCommand", command: "COMMIT_BUY" },
-              { tag: "accountTransaction", funds: "5.00" },
-            ]).map(({ kind, symbol, amount }) => `${kind} ${symbol} ${amount}`).join()
-            """);
-
-    assertThat(entries).isEqualTo("Expired FAR ,Bought OLD 5.00");
-  }
-
-  @Test
-  void ordersAndTransfersAreInTheActivityWhateverTheirClientIdsSay() {
-    Object entries =
-        page.evaluate(
-            """
-            async () => (await import("/ledger.js")).entriesOf([
-              "transfer=1 status=completed type=deposit amount=9.00 clientId=a amount=1.00",
-              "transfer=2 status=completed type=withdrawal amount=2.00 clientId=b&type=deposit",
-              "transfer=3 status=rejected type=withdrawal amount=8.00 reason=INSUFFICIENT_FUNDS clientId=c",
-              { tag: "errorEvent", command: "ADD" },
-              "order=4 status=filled type=stop shares=3 price=1.00 fill=1.00 clientId=d",
-              { tag: "systemEvent", command: "SET_SELL_TRIGGER", funds: "3.00" },
-              "filled=3",
-              "order=5 status=open type=limit shares=7 price=1.00 clientId=e status=rejected",
-              "order=5 status=expired type=limit shares=7 price=1.00 clientId=e status=rejected",
-              { tag: "userCommand", command: "COMMIT_BUY" },
-              { tag: "errorEvent", errorMessage: "none" },
-              { tag: "systemEvent", command: "ADD", funds: "50.00" },
-              "shares=4 limit=2.00",
-              { tag: "userCommand", command: "SET_BUY_AMOUNT" },
-              { tag: "systemEvent", command: "CANCEL_SET_BUY", funds: "8.00" },
-              "action=6 type=split ratio=1:2 price=3.00 sharesChange=-3 clientId=f",
-              { tag: "accountTransaction", action: "add", funds: "1.50" },
-            ].map((it) => it.tag ? it : { tag: "debugEvent", command: "SELL", debugMessage: it }))
-              .map(({ kind, shares, amount, detail }) => [kind, shares, amount, detail].join())
-            """);
-
-    assertThat(entries)
-        .isEqualTo(
-            List.of(
-                "Deposit,0,9.00,",
-                "Withdrawal,0,2.00,",
-                "Rejected,0,8.00,withdrawal: insufficient funds",
-                "Sold,3,3.00,stop order",
-                "Placed,7,,limit sell at 1.00",
-                "Expired,7,,limit sell at 1.00",
-                "Rejected,0,,COMMIT_BUY: none",
-                "Deposit,0,50.00,starting cash",
-                "Placed,4,,limit buy at 2.00",
-                "Canceled,0,,limit buy",
-                "Split,-3,1.50,1:2"));
-  }
-
   /** Opens the trading screen, and returns the feed of its account. */
   private AccountFeed openAccount() {
     AccountFeed feed = new AccountFeed();
@@ -391,29 +330,6 @@ class PageTest {
          "accounts": [{"cash": "%3$s", "available": "%3$s", "reserved": "0.00", "holdings": []}]}
         """
         .formatted(life, logIndex, cash, price);
-  }
-
-  @Test
-  void exportedTextCannotRunAsAFormula() {
-    Object csv =
-        page.evaluate(
-            """
-        async () => (await import("/activity.js")).csv('=1+"x"', [
-          { time: 0, kind: "Bought", symbol: "^DJI", shares: 2, amount: "4000.50", detail: "\\t@a,b" }])
-        """);
-
-    assertThat(csv.toString().lines())
-        .containsExactly(
-            "time,account,activity,symbol,shares,price,amount,detail",
-            "1970-01-01T00:00:00.000Z,\"'=1+\"\"x\"\"\",Bought,\"'^DJI\",2,2000.25,4000.50,\"'\t@a,b\"");
-  }
-
-  @Test
-  void anExportSaysWhyOlderActivityIsMissing() {
-    Object csv =
-        page.evaluate("async () => (await import('/activity.js')).csv('ada', [], 'Hidden')");
-
-    assertThat(csv.toString().lines().skip(1)).containsExactly(",\"ada\",Omitted,,,,,\"Hidden\"");
   }
 
   @Test
@@ -468,58 +384,6 @@ class PageTest {
       Object wide = other.evaluate("document.documentElement.scrollWidth");
       assertThat(((Number) wide).intValue()).isLessThanOrEqualTo(width);
     }
-  }
-
-  /** Amounts as people type them, made from cents in several ways; and whatever else there is. */
-  @Test
-  void amountsAreReadAsPeopleTypeThem() {
-    Object wrong =
-        page.evaluate(
-            """
-            async () => {
-              const { parseAmount, cents } = await import("/amounts.js");
-              let seed = 28;
-              const random = (below) => (seed = (seed * 48271) % 2147483647) % below;
-              const styles = [[",", "."], [" ", ","], ["'", "."], [".", ","], ["", "."], ["", ","]];
-              const wrong = [];
-              for (let run = 0; run < 5000; run++) {
-                const size = 1 + random(10 ** (1 + random(9)));
-                const [group, point] = styles[random(styles.length)];
-                const whole = String(Math.floor(size / 100)).replace(/\\B(?=(\\d{3})+$)/g, group);
-                const typed = `${["", "$"][random(2)]}${whole}${point}${String(size % 100).padStart(2, "0")}`;
-                const { amount } = parseAmount(typed);
-                if (amount === "" || cents(amount) !== size) wrong.push(`${typed}: ${amount}`);
-                const noise = Array.from({ length: random(9) }, () => "0123,.$ -e'"[random(11)]).join("");
-                const read = parseAmount(noise);
-                const isFine = read.amount === "" || /^\\d+([.]\\d{1,2})?$/.test(read.amount);
-                if (!isFine || (read.amount !== "" && read.fault !== "")) wrong.push(`${noise}: ${read.amount}`);
-              }
-              return wrong.slice(0, 5).join("; ");
-            }
-            """);
-    assertThat(wrong).isEqualTo("");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "1,000|1000",
-        "1.50|1.50",
-        "5.|5",
-        ".5|0.5",
-        "1.000|",
-        "0,500|",
-        "1,00,0|",
-        "two|",
-        "12 50|",
-        "1 250|1250"
-      })
-  void whatCouldMeanTwoThingsIsNoAmount(String typed, String amount) {
-    assertThat(
-            page.evaluate(
-                "async (typed) => (await import('/amounts.js')).parseAmount(typed).amount", typed))
-        .isEqualTo(amount == null ? "" : amount);
   }
 
   /** A page of a feed whose cursors count its events. */

@@ -1,10 +1,11 @@
 // An account's history from its audit log: paged, and as CSV.
 import { html } from "./lit-html.js";
 import { logTime, mayTrade } from "./account.js";
-import { cents, money, moneyOfCents } from "./amounts.js";
+import { money } from "./amounts.js";
 import { Archived, auditLog, auditLogAddress } from "./audit-log.js";
-import { download, textCell } from "./csv.js";
+import { download } from "./csv.js";
 import { whole } from "./figures.js";
+import { csv, priceOf } from "./ledger.js";
 import { moment } from "./profit.js";
 import { afterRendering, change, say, state } from "./state.js";
 import { table } from "./table.js";
@@ -16,21 +17,6 @@ const FILLS_SHOWN = 4;
 const NEWS_MILLIS = 8_000;
 
 let pageNumber = 0;
-
-/** @param {Entry} entry @returns {string} of a fill whose shares are known; else empty */
-const priceOf = ({ kind, shares, amount }) =>
-  shares > 0 && (kind === "Bought" || kind === "Sold") ? moneyOfCents(BigInt(cents(amount)) / BigInt(shares)) : "";
-
-/** @param {string} user @param {Entry[]} entries @param {string} notice why older ones are missing, or empty */
-export function csv(user, entries, notice = "") {
-  const lines = entries.map((entry) => {
-    const { time, kind, symbol, shares, amount, detail } = entry;
-    const figures = [shares || "", priceOf(entry).replaceAll(",", ""), amount];
-    return [new Date(time).toISOString(), textCell(user), kind, textCell(symbol), ...figures, textCell(detail)].join(",");
-  });
-  if (notice) lines.unshift(`,${textCell(user)},Omitted,,,,,${textCell(notice)}`);
-  return ["time,account,activity,symbol,shares,price,amount,detail", ...lines, ""].join("\r\n");
-}
 
 async function exportCsv() {
   const log = auditLog();

@@ -1,5 +1,6 @@
 // Turns a user's audit events into transfers, orders, fills, rejections and splits.
-import { money } from "./amounts.js";
+import { cents, money, moneyOfCents } from "./amounts.js";
+import { textCell } from "./csv.js";
 
 /**
  * `shares` is 0 where the audit log does not tell them: for fills before storage format 6.
@@ -104,4 +105,19 @@ export function entriesOf(events) {
     const [order, cash] = shares > 0 ? [next, events[i + 2]] : [ended, next];
     return entry(event, fill, { symbol: order?.stockSymbol ?? "", shares, amount: cash.funds, detail: "market order" });
   });
+}
+
+/** @param {Entry} entry @returns {string} of a fill whose shares are known; else empty */
+export const priceOf = ({ kind, shares, amount }) =>
+  shares > 0 && (kind === "Bought" || kind === "Sold") ? moneyOfCents(BigInt(cents(amount)) / BigInt(shares)) : "";
+
+/** @param {string} user @param {Entry[]} entries @param {string} notice why older ones are missing, or empty */
+export function csv(user, entries, notice = "") {
+  const lines = entries.map((entry) => {
+    const { time, kind, symbol, shares, amount, detail } = entry;
+    const figures = [shares || "", priceOf(entry).replaceAll(",", ""), amount];
+    return [new Date(time).toISOString(), textCell(user), kind, textCell(symbol), ...figures, textCell(detail)].join(",");
+  });
+  if (notice) lines.unshift(`,${textCell(user)},Omitted,,,,,${textCell(notice)}`);
+  return ["time,account,activity,symbol,shares,price,amount,detail", ...lines, ""].join("\r\n");
 }
