@@ -26,6 +26,9 @@
     <module>raft-node/runtime</module>
     <module>raft-node/trading</module>
     <module>raft-node/server</module>
+    <module>raft-node/trading-app</module>
+    <module>raft-node/custom-app</module>
+    <module>raft-node/main</module>
     <module>raft-node/tools</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
@@ -230,6 +233,21 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>quote-proxy</artifactId>
+        <version>${rialto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>node-server</artifactId>
+        <version>${rialto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>trading-app</artifactId>
+        <version>${rialto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>custom-app</artifactId>
         <version>${rialto.version}</version>
       </dependency>
       <dependency>

@@ -177,6 +177,27 @@
         </dependency>
         <dependency>
           <groupId>io.rialto</groupId>
+          <artifactId>node-server</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>trading-app</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>custom-app</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
           <artifactId>raft-node</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

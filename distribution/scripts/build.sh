@@ -131,7 +131,7 @@ build_simulation() {
   check_simulation
   if [ -n "$newer" ]; then
     say "building the simulation (log: .rialto/build.log)"
-    run_maven .rialto/simulation-built -pl raft-node/server -am test-compile
+    run_maven .rialto/simulation-built -pl raft-node/main -am test-compile
   fi
   unlock_build
 }

@@ -8,14 +8,14 @@
     <version>0.5.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>raft-node</artifactId>
-  <name>raft-node</name>
-  <description>The server: Raft, storage, the sequencer, the gRPC services and an adapter for each kind of state machine.</description>
+  <artifactId>node-server</artifactId>
+  <name>node-server</name>
+  <description>The server: Raft, storage, the sequencer and the gRPC services. It knows no state machine.</description>
 
   <properties>
-    <commit.package>io/rialto/node/ingress/admin</commit.package>
-    <!-- Its tests outlast those of all modules that are built beside it. -->
-    <unitTestProcesses>4</unitTestProcesses>
+    <commit.package>io/rialto/node/cluster</commit.package>
+    <!-- Most modules wait for its tests. -->
+    <unitTestProcesses>3</unitTestProcesses>
   </properties>
 
   <dependencies>
@@ -38,10 +38,6 @@
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>runtime</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rialto</groupId>
-      <artifactId>trading</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -119,7 +115,12 @@
       <groupId>io.rialto</groupId>
       <artifactId>process</artifactId>
     </dependency>
-    <!-- The simulation runs the real client. -->
+    <!-- Tests of the store need real rows. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>trading</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>sdk</artifactId>
@@ -130,40 +131,10 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
-    <finalName>raft-node</finalName>
     <plugins>
-      <!-- The contract of the machine that tests plug in. -->
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <plugins combine.self="override"/>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>tests</id>
-            <goals>
-              <goal>generate-test</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
@@ -174,21 +145,12 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>io.rialto.node.NodeMain</mainClass>
-              <addClasspath>true</addClasspath>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-              <classpathPrefix>lib/</classpathPrefix>
-              <!-- Locally built modules keep one name, whatever is snapshotted. -->
-              <useUniqueVersions>false</useUniqueVersions>
             </manifest>
-            <manifestEntries>
-              <!-- Newer JDKs want consent to native code. Here, and not as a flag: that would spoil class data sharing. -->
-              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-            </manifestEntries>
           </archive>
         </configuration>
         <executions>
-          <!-- Test support for the tools. -->
+          <!-- Test support for the modules above. -->
           <execution>
             <id>test-support</id>
             <goals>

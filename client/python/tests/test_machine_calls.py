@@ -79,7 +79,7 @@ def test_the_nodes_schema_serves_instead_of_generated_classes(
 
 def test_a_fingerprint_is_that_of_the_java_sdk(tmp_path: Path, start_node: StartNode, connect: Connect) -> None:
     """CallSchemaCheckTest has the same figure for the same file."""
-    schemas = CHECKOUT / "raft-node/server/src/test/protobuf"
+    schemas = CHECKOUT / "raft-node/custom-app/src/test/protobuf"
     # Debian's protoc comes without the well-known types.
     known = FileDescriptorSet()
     Timestamp.DESCRIPTOR.file.CopyToProto(known.file.add())

@@ -15,19 +15,19 @@
       <fileset dir="target" includes="rialto?0.1.0*,rialto?0.2.0*,rialto?0.3.0*,rialto?0.4.0*"/>
     </delete>
     <drop-unused-libraries dir="target" jar="rialto.jar"/>
-    <drop-unused-libraries dir="../raft-node/server/target" jar="raft-node.jar"/>
+    <drop-unused-libraries dir="../raft-node/main/target" jar="raft-node.jar"/>
     <drop-unused-libraries dir="../quote-proxy/target" jar="quote-proxy.jar"/>
     <drop-unused-libraries dir="../client/console/target" jar="console.jar"/>
     <copy todir="${programs}" flatten="true">
       <fileset file="target/rialto.jar"/>
-      <fileset file="../raft-node/server/target/raft-node.jar"/>
+      <fileset file="../raft-node/main/target/raft-node.jar"/>
       <fileset file="../raft-node/tools/target/node-tools.jar"/>
       <fileset file="../quote-proxy/target/quote-proxy.jar"/>
       <fileset file="../client/console/target/console.jar"/>
     </copy>
     <sync todir="${programs}/lib">
       <fileset dir="target/lib"/>
-      <fileset dir="../raft-node/server/target/lib" excludes="rocksdbjni-*.jar"/>
+      <fileset dir="../raft-node/main/target/lib" excludes="rocksdbjni-*.jar"/>
       <fileset dir="../quote-proxy/target/lib"/>
       <fileset dir="../client/console/target/lib"/>
       <preserveintarget includes="${rocksdb.jar}"/>
@@ -54,7 +54,7 @@
   <target name="trim-rocksdb" unless="rocksdb.trimmed">
     <delete file="target/${rocksdb.jar}"/>
     <zip destfile="target/${rocksdb.jar}" level="3" modificationtime="${project.build.outputTimestamp}">
-      <zipfileset src="../raft-node/server/target/lib/${rocksdb.jar}"
+      <zipfileset src="../raft-node/main/target/lib/${rocksdb.jar}"
                   excludes="librocksdbjni-win*,librocksdbjni-linux32*,*-ppc64le*,*-s390x*,*-riscv64*"/>
     </zip>
     <move file="target/${rocksdb.jar}" todir="${programs}/lib"/>

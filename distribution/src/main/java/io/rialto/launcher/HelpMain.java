@@ -2,7 +2,7 @@ package io.rialto.launcher;
 
 import io.rialto.client.cli.Subcommands;
 import io.rialto.files.StandardOutput;
-import io.rialto.node.NodeMain;
+import io.rialto.node.main.NodeMain;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.rialto.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

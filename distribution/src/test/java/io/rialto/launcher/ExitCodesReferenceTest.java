@@ -2,7 +2,7 @@ package io.rialto.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import io.rialto.reference.Checkout;
 import io.rialto.reference.ConstantDoc;

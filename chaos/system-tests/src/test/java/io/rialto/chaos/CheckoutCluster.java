@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
 import io.rialto.node.NodeCluster;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.quoteproxy.Endpoint;
 import io.rialto.quoteproxy.legacy.HedgeOptions;
 import io.rialto.quoteproxy.legacy.SourceOptions;

@@ -20,7 +20,7 @@ class ClassDataSharingIT {
   void theNodesOfTestsLoadTheirClassesFromTheArchive() throws Exception {
     BuiltPrograms.find();
     Path archive = Path.of(System.getenv("RIALTO_ARCHIVES"), "raft-node.jsa");
-    String main = "io.rialto.node.NodeMain";
+    String main = "io.rialto.node.main.NodeMain";
 
     String log =
         BuiltPrograms.java(

@@ -4,27 +4,39 @@ import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.node.application.Application;
 import io.rialto.node.application.ApplicationOptions;
-import io.rialto.node.host.HostReader;
-import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.backup.service.BackupMarkGossip;
+import io.rialto.node.cluster.ClusterService;
+import io.rialto.node.cluster.join.MembershipService;
+import io.rialto.node.directory.DiskGuard;
+import io.rialto.node.directory.Identity.ForeignDirectoryException;
+import io.rialto.node.health.Health;
+import io.rialto.node.health.HealthPort;
+import io.rialto.node.health.HostReader;
 import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ingress.IngressOptions;
-import io.rialto.node.ingress.admin.BackupMarkGossip;
-import io.rialto.node.ingress.admin.ClusterService;
-import io.rialto.node.ingress.admin.MembershipService;
-import io.rialto.node.ops.DiskGuard;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Health;
-import io.rialto.node.ops.Identity.ForeignDirectoryException;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.NodeOptions;
-import io.rialto.node.ops.RunningMark;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.lifecycle.Admission;
+import io.rialto.node.lifecycle.BoundAddresses;
+import io.rialto.node.lifecycle.DataDirectory;
+import io.rialto.node.lifecycle.HangingRuleWatch;
+import io.rialto.node.lifecycle.HealthReporter;
+import io.rialto.node.lifecycle.LeadershipTransfer;
+import io.rialto.node.lifecycle.NodeConfig;
+import io.rialto.node.lifecycle.QuoteSources;
+import io.rialto.node.lifecycle.StartChecks;
+import io.rialto.node.lifecycle.StartException;
+import io.rialto.node.lifecycle.StartKind;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.member.RunningMark;
+import io.rialto.node.options.IngressOptions;
+import io.rialto.node.options.NodeOptions;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.ratis.floor.VoteFloor;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.node.repair.Restart;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.repair.Scrubber;
+import io.rialto.node.statemachine.Takeovers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -272,7 +284,7 @@ public final class Node implements AutoCloseable {
    * exiting process needs. It waits only briefly for {@link #start}, in which Ratis may call the
    * exit.
    */
-  void stop() {
+  public void stop() {
     isStopping = true;
     status.stopping();
     letPartsFinishStarting();

@@ -2,6 +2,7 @@ package io.rialto.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.lifecycle.StartChecks;
 import io.rialto.node.store.StoreOptions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

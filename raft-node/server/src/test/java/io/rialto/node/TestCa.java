@@ -1,6 +1,6 @@
 package io.rialto.node;
 
-import io.rialto.node.ops.Transport;
+import io.rialto.node.transport.Transport;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.Writer;

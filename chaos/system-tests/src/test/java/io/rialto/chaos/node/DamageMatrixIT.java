@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.FileFault;
 import io.rialto.node.Share;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.rialto.chaos.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.chaos.promises.TrialCluster;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;

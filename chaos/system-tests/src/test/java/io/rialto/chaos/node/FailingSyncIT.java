@@ -3,7 +3,7 @@ package io.rialto.chaos.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.chaos.promises.TrialCluster;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

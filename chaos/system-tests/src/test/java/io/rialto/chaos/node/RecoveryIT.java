@@ -3,7 +3,7 @@ package io.rialto.chaos.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.chaos.promises.TrialCluster;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.recovery.RecoverMain;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,6 @@ package io.rialto.node.trading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.trading.PriceSchedule.Wish;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.quotes.QuotePurpose;
@@ -83,7 +82,7 @@ class TimetableTest {
     void runTo(long end, Runnable traders) {
       while (now < end) {
         traders.run();
-        now += Limits.TRIGGER_REFRESH_MILLIS;
+        now += TradingLimits.TRIGGER_REFRESH_MILLIS;
         refresh();
       }
     }

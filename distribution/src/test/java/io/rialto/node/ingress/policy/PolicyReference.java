@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.policy;
 
+import io.rialto.node.ingress.call.Policy;
 import io.rialto.reference.ConstantDoc;
 import io.rialto.reference.GeneratedPage;
 import io.rialto.reference.Quantity;

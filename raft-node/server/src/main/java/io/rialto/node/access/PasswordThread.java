@@ -1,6 +1,6 @@
 package io.rialto.node.access;
 
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import java.nio.charset.StandardCharsets;

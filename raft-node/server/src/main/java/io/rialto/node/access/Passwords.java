@@ -1,6 +1,5 @@
 package io.rialto.node.access;
 
-import io.rialto.node.ops.Limits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +16,19 @@ import java.util.stream.Collectors;
 
 /** Passwords as the state keeps them, and the codes with which they are set. Thread-safe. */
 public final class Passwords {
+  /**
+   * The shortest password.
+   *
+   * @see "Limits: Values"
+   */
+  private static final int PASSWORD_LENGTH_MIN = 8;
+
+  /**
+   * The longest password.
+   *
+   * @see "Limits: Values"
+   */
+  private static final int PASSWORD_LENGTH_MAX = 1_024;
 
   private static final int SALT_BYTES = 16;
   private static final int CODE_LENGTH = 12;
@@ -48,12 +60,12 @@ public final class Passwords {
   /** What is wrong with a new password. */
   public Optional<String> fault(String password) {
     int length = password.codePointCount(0, password.length());
-    if (length < Limits.PASSWORD_LENGTH_MIN || length > Limits.PASSWORD_LENGTH_MAX) {
+    if (length < PASSWORD_LENGTH_MIN || length > PASSWORD_LENGTH_MAX) {
       return Optional.of(
           "a password has "
-              + Limits.PASSWORD_LENGTH_MIN
+              + PASSWORD_LENGTH_MIN
               + " to "
-              + Limits.PASSWORD_LENGTH_MAX
+              + PASSWORD_LENGTH_MAX
               + " characters, not "
               + length);
     }
@@ -80,7 +92,7 @@ public final class Passwords {
    * @param kept empty if there is none: false, after the usual time
    */
   public CompletableFuture<Boolean> matches(String password, String kept) {
-    if (password.length() > 2 * Limits.PASSWORD_LENGTH_MAX) {
+    if (password.length() > 2 * PASSWORD_LENGTH_MAX) {
       return matches("", "");
     }
     if (kept.isEmpty()) {

@@ -1,5 +1,5 @@
 /**
  * What shows who somebody is: passwords, codes, tokens, and how long those wait who try wrong ones.
- * It knows no connection and no state: the {@code ingress} brings both together.
+ * It knows no connection: {@code ingress.auth} and {@code access.service} bring both together.
  */
 package io.rialto.node.access;

@@ -1,10 +1,10 @@
 package io.rialto.node.application;
 
-import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.Takeovers;
-import io.rialto.node.ingress.IngressOptions;
-import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.options.IngressOptions;
+import io.rialto.node.options.NodeOptions;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.statemachine.HostedMachine;
+import io.rialto.node.statemachine.Takeovers;
 
 /**
  * A state machine with all that a node needs to run it. It has two halves: one applies the log on

@@ -1,7 +1,7 @@
 package io.rialto.node.application;
 
+import io.rialto.node.access.Identity;
 import io.rialto.node.archive.Archive;
-import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.trading.MachineCall;
 

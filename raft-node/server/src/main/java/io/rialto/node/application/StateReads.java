@@ -3,7 +3,7 @@ package io.rialto.node.application;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.access.Identity;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.Consistency;

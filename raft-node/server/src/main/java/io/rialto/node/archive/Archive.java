@@ -1,18 +1,17 @@
 package io.rialto.node.archive;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.rialto.node.archive.objects.ObjectStore;
+import io.rialto.node.archive.objects.StoreAddress;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.DirectoryMark;
+import io.rialto.node.health.Problem;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.objects.StoreAddress;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Problem;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -80,7 +79,7 @@ public final class Archive implements AutoCloseable {
     SegmentRepair repair = new SegmentRepair(machine, peers, stores, claim, scratch);
     scrubber = new ArchiveScrubber(machine, peers, repair, claim, stores);
     pruner = new Pruner(machine, repair, claim, stores);
-    cache = new ObjectCache(stores, scratch, Limits.ARCHIVE_CACHE_BYTES, scrubber::suspect);
+    cache = new ObjectCache(stores, scratch, ArchiveLimits.ARCHIVE_CACHE_BYTES, scrubber::suspect);
     archiver = new Archiver(machine, peers, new SegmentTransfers(stores, scratch), claim, stores);
     faultReport = stores.newPause();
     rewording = stores.newPause();
@@ -89,15 +88,15 @@ public final class Archive implements AutoCloseable {
 
   /** Until there is a policy, it costs a look a second. */
   public void start() {
-    repeat(this::startOnceUsed, 4L * Limits.ARCHIVE_LOOK_MILLIS);
+    repeat(this::startOnceUsed, 4L * ArchiveLimits.ARCHIVE_LOOK_MILLIS);
   }
 
   private void startOnceUsed() {
     ArchiveState state = state();
     if (!isUsed && (!state.stores().isEmpty() || state.deletedUpTo() > 0)) {
       isUsed = true;
-      looks().forEach(look -> repeat(look, Limits.ARCHIVE_LOOK_MILLIS));
-      repeat(restorer::look, 4L * Limits.ARCHIVE_LOOK_MILLIS);
+      looks().forEach(look -> repeat(look, ArchiveLimits.ARCHIVE_LOOK_MILLIS));
+      repeat(restorer::look, 4L * ArchiveLimits.ARCHIVE_LOOK_MILLIS);
     }
   }
 
@@ -200,7 +199,7 @@ public final class Archive implements AutoCloseable {
     if (isNews || (!reported.equals(fault) && rewording.isOver())) {
       peers.report(ArchiveNote.newBuilder().setFault(fault));
       faultReport.begin(REPORT_MILLIS);
-      rewording.begin(Limits.ARCHIVE_RETRY_MILLIS_MAX);
+      rewording.begin(ArchiveLimits.ARCHIVE_RETRY_MILLIS_MAX);
     }
   }
 

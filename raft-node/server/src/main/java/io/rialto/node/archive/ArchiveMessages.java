@@ -10,7 +10,6 @@ import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.archive.ArchiveStatus;
 import io.rialto.proto.archive.ArchivedObject;
 import io.rialto.proto.archive.LogRange;
@@ -54,7 +53,7 @@ public final class ArchiveMessages {
           .filter(voter -> !state.confirmed().contains(voter))
           .forEach(status::addUnconfirmed);
     }
-    Restore.list(rows, new byte[0], Limits.RESTORES_AT_ONCE)
+    Restore.list(rows, new byte[0], ArchiveLimits.RESTORES_AT_ONCE)
         .forEach(restore -> status.addRestores(of(restore)));
     addRetention(status, Retention.in(rows), state.deletedUpTo());
     return status;

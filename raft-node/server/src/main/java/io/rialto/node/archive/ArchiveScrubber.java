@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveNote;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@link #look} is for one thread, and blocks. The other methods are for any thread.
  *
  * <p>A sweep that reads objects, and so a move, keeps to {@link
- * Limits#ARCHIVE_READ_BYTES_PER_SECOND}, apart from what readers download.
+ * ArchiveLimits#ARCHIVE_READ_BYTES_PER_SECOND}, apart from what readers download.
  */
 final class ArchiveScrubber {
   /**
@@ -67,7 +66,7 @@ final class ArchiveScrubber {
   private final Pause recheck;
   private final Pause sweep;
   private final Pause sample;
-  private final RateLimiter rate = RateLimiter.create(Limits.ARCHIVE_READ_BYTES_PER_SECOND);
+  private final RateLimiter rate = RateLimiter.create(ArchiveLimits.ARCHIVE_READ_BYTES_PER_SECOND);
 
   /** By the last log index of their segments, as are the suspects. */
   private final NavigableMap<Long, Gap> gaps = new ConcurrentSkipListMap<>();

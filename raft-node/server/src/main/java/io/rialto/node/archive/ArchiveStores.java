@@ -2,11 +2,11 @@ package io.rialto.node.archive;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
+import io.rialto.node.archive.objects.ObjectStore;
+import io.rialto.node.archive.objects.StoreAddress;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.objects.StoreAddress;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

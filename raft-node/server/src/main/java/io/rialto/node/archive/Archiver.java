@@ -2,7 +2,6 @@ package io.rialto.node.archive;
 
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segment;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveNote;
@@ -125,7 +124,7 @@ final class Archiver {
     long pauseMillis =
         Math.min(ARCHIVE_PLAN_MILLIS_MAX, Math.max(SECOND_MILLIS, state.afterMillis() / 4));
     try (StateView view = machine.view()) {
-      SegmentPlan next = SegmentPlan.next(view, state, Limits.SEGMENT_BYTES).orElse(null);
+      SegmentPlan next = SegmentPlan.next(view, state, ArchiveLimits.SEGMENT_BYTES).orElse(null);
       planning.begin(next == null ? pauseMillis : 0);
       return next;
     }

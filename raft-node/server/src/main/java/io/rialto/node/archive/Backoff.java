@@ -1,7 +1,6 @@
 package io.rialto.node.archive;
 
 import io.rialto.node.machine.chassis.ArchiveState;
-import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,7 @@ final class Backoff {
       }
       fault = reason;
       pauseMillis =
-          Math.min(Limits.ARCHIVE_RETRY_MILLIS_MAX, Math.max(FIRST_MILLIS, 2 * pauseMillis));
+          Math.min(ArchiveLimits.ARCHIVE_RETRY_MILLIS_MAX, Math.max(FIRST_MILLIS, 2 * pauseMillis));
     }
     pause.begin(pauseMillis);
   }

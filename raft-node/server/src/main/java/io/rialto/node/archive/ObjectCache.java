@@ -6,7 +6,6 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
 import com.google.common.util.concurrent.RateLimiter;
 import io.rialto.node.machine.chassis.ArchiveState;
-import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -36,14 +35,14 @@ final class ObjectCache implements AutoCloseable {
 
   /** What the smallest object counts as, against the rate. */
   private static final int REQUEST_BYTES =
-      Limits.ARCHIVE_READ_BYTES_PER_SECOND / ARCHIVE_REQUESTS_PER_SECOND;
+      ArchiveLimits.ARCHIVE_READ_BYTES_PER_SECOND / ARCHIVE_REQUESTS_PER_SECOND;
 
   /** What it counts as against the size. */
   private static final int FILE_BYTES = 16 << 10;
 
   private final ArchiveStores stores;
   private final Scratch scratch;
-  private final RateLimiter rate = RateLimiter.create(Limits.ARCHIVE_READ_BYTES_PER_SECOND);
+  private final RateLimiter rate = RateLimiter.create(ArchiveLimits.ARCHIVE_READ_BYTES_PER_SECOND);
   private final ExecutorService downloads =
       Executors.newFixedThreadPool(
           ARCHIVE_DOWNLOAD_THREADS,

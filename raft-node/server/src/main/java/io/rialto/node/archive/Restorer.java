@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveNote;
@@ -63,10 +62,10 @@ final class Restorer {
       wanted =
           ArchiveState.in(view).archivedUpTo() == 0
               ? List.of()
-              : Restore.list(view, nextKey, Limits.RESTORES_AT_ONCE);
+              : Restore.list(view, nextKey, ArchiveLimits.RESTORES_AT_ONCE);
     }
     nextKey =
-        wanted.size() < Limits.RESTORES_AT_ONCE
+        wanted.size() < ArchiveLimits.RESTORES_AT_ONCE
             ? new byte[0]
             : Keys.userEnd(wanted.get(wanted.size() - 1).user());
     wanted.forEach(this::advance);

@@ -1,9 +1,9 @@
 package io.rialto.node.archive;
 
+import io.rialto.node.archive.objects.ObjectStore;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Segment;
-import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.rialto.node.archive;
 
+import io.rialto.node.archive.objects.ObjectStore;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.objects.ObjectStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

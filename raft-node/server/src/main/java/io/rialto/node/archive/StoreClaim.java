@@ -1,12 +1,12 @@
 package io.rialto.node.archive;
 
+import io.rialto.node.archive.objects.ObjectStore;
+import io.rialto.node.archive.objects.StoreAddress;
+import io.rialto.node.directory.DirectoryMark;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.objects.StoreAddress;
-import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;

@@ -3,20 +3,23 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
-import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.call.Failures;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.SequencerLimits;
 import io.rialto.node.sequencer.Verdict;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.node.transport.TransportLimits;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ReplyBatch;
@@ -93,7 +96,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
   @Override
   public void onNext(CommandBatch batch) {
     long arrivedNanos = System.nanoTime();
-    if (batch.getCommandsCount() > Limits.STREAM_UNANSWERED_MAX) {
+    if (batch.getCommandsCount() > IngressLimits.STREAM_UNANSWERED_MAX) {
       // A reply for each would take a hundred times the batch's size.
       fail(Failures.status(fault(batch)));
       return;
@@ -102,7 +105,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     synchronized (this) {
       askedForMore = false;
       unanswered += batch.getCommandsCount();
-      asksForLittle = unanswered <= Limits.STREAM_UNANSWERED_SURE;
+      asksForLittle = unanswered <= SequencerLimits.STREAM_UNANSWERED_SURE;
     }
     Identity identity = logIn.identity();
     Refusal batchFault = fault(batch);
@@ -132,19 +135,19 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
   }
 
   private static Refusal fault(CommandBatch batch) {
-    if (batch.getCommandsCount() > Limits.BATCH_COMMANDS_MAX) {
+    if (batch.getCommandsCount() > IngressLimits.BATCH_COMMANDS_MAX) {
       return Refusal.invalid(
           "a batch of "
               + batch.getCommandsCount()
               + " commands is over the limit of "
-              + Limits.BATCH_COMMANDS_MAX);
+              + IngressLimits.BATCH_COMMANDS_MAX);
     }
-    return batch.getSerializedSize() > Limits.BATCH_BYTES_MAX
+    return batch.getSerializedSize() > IngressLimits.BATCH_BYTES_MAX
         ? Refusal.invalid(
             "a batch of "
                 + batch.getSerializedSize()
                 + " bytes is over the limit of "
-                + Limits.BATCH_BYTES_MAX)
+                + IngressLimits.BATCH_BYTES_MAX)
         : null;
   }
 
@@ -172,9 +175,9 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     if (over) {
       return;
     }
-    boolean isNodeFull = countUnread() > Limits.NODE_UNREAD_BYTES_MAX;
-    if (outboxBytes > Limits.STREAM_UNREAD_BYTES_MAX
-        || (isNodeFull && unreadCounted > Limits.STREAM_UNREAD_BYTES_SURE)) {
+    boolean isNodeFull = countUnread() > IngressLimits.NODE_UNREAD_BYTES_MAX;
+    if (outboxBytes > IngressLimits.STREAM_UNREAD_BYTES_MAX
+        || (isNodeFull && unreadCounted > IngressLimits.STREAM_UNREAD_BYTES_SURE)) {
       fail(
           Status.RESOURCE_EXHAUSTED.withDescription(
               outboxBytes + " bytes of replies were left unread"));
@@ -222,13 +225,14 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
       bytes += reply.getSerializedSize();
       batch.addReplies(reply);
     } while (!outbox.isEmpty()
-        && bytes + outbox.element().getSerializedSize() <= Limits.REPLY_BATCH_BYTES_MAX);
+        && bytes + outbox.element().getSerializedSize() <= TransportLimits.REPLY_BATCH_BYTES_MAX);
     outboxBytes -= bytes;
     return batch.build();
   }
 
   private synchronized void askForMore() {
-    boolean room = unanswered + Limits.BATCH_COMMANDS_MAX <= Limits.STREAM_UNANSWERED_MAX;
+    boolean room =
+        unanswered + IngressLimits.BATCH_COMMANDS_MAX <= IngressLimits.STREAM_UNANSWERED_MAX;
     if (room && !askedForMore && !callerDone && !over && revocation == null) {
       askedForMore = true;
       out.request(1);

@@ -1,27 +1,28 @@
 package io.rialto.node.ingress;
 
 import io.grpc.BindableService;
+import io.rialto.node.access.service.AccessControl;
+import io.rialto.node.access.service.ApiKeyService;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveStores;
-import io.rialto.node.ingress.admin.ArchiveService;
-import io.rialto.node.ingress.auth.AccessControl;
-import io.rialto.node.ingress.auth.ApiKeyService;
-import io.rialto.node.ingress.peers.ArchiveReporter;
-import io.rialto.node.ingress.peers.ClockProblems;
-import io.rialto.node.ingress.peers.FormatRaise;
-import io.rialto.node.ingress.peers.LeaderBarrier;
-import io.rialto.node.ingress.peers.PeerService;
-import io.rialto.node.ingress.peers.Peers;
+import io.rialto.node.archive.service.ArchiveReporter;
+import io.rialto.node.archive.service.ArchiveService;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.cluster.peers.ClockProblems;
+import io.rialto.node.cluster.peers.FormatRaise;
+import io.rialto.node.cluster.peers.LeaderBarrier;
+import io.rialto.node.cluster.peers.PeerService;
+import io.rialto.node.cluster.peers.Peers;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.policy.HeapGate;
 import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.options.IngressOptions;
+import io.rialto.node.process.FailStop;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.IncarnationStart;
 import io.rialto.node.sequencer.Leaders;
@@ -157,7 +158,7 @@ public final class Ingress implements AutoCloseable {
     archive.start();
     peers.clocks().start(refreshThread, sequencer::isBusy, sequencer::clockRead);
     refreshThread.scheduleWithFixedDelay(
-        formatRaise, 0, Limits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        formatRaise, 0, ClockLimits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     return bound;
   }
 

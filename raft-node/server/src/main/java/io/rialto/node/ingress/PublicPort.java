@@ -8,22 +8,25 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.rialto.metrics.ConnectionLimit;
 import io.rialto.metrics.GrpcConnections;
 import io.rialto.metrics.ProcessResources;
+import io.rialto.node.access.service.AccessControl;
 import io.rialto.node.application.DeclaredService;
-import io.rialto.node.ingress.auth.AccessControl;
+import io.rialto.node.cluster.peers.Peers;
 import io.rialto.node.ingress.batch.BatchService;
 import io.rialto.node.ingress.batch.CommandIntake;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.methods.MethodRegistry;
 import io.rialto.node.ingress.methods.Reflection;
-import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.CountedCall;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
-import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.ingress.policy.Rights;
 import io.rialto.node.ingress.policy.UnsentReplies;
 import io.rialto.node.ingress.reads.ReadThreads;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.options.IngressOptions;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.transport.TransportLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +68,8 @@ public final class PublicPort {
       new ConnectionLimit(
           "client",
           ProcessResources.current()
-              .clientConnections(Limits.CLIENT_CONNECTIONS_MAX, Limits.CONNECTION_HEAP_BYTES));
+              .clientConnections(
+                  IngressLimits.CLIENT_CONNECTIONS_MAX, IngressLimits.CONNECTION_HEAP_BYTES));
   private final UnsentReplies unsent;
   private MethodRegistry methods;
   private Server server;
@@ -121,9 +125,9 @@ public final class PublicPort {
             .intercept(CountedCall.INTERCEPTOR)
             .executor(callThreads)
             .callExecutor(new TradingCalls(clusterThreads))
-            .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
-            .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
-            .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
+            .maxInboundMessageSize(TransportLimits.MESSAGE_BYTES_RECEIVED_MAX)
+            .maxConcurrentCallsPerConnection(TransportLimits.CALLS_PER_CONNECTION_MAX)
+            .permitKeepAliveTime(TransportLimits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true);
     List<ServerServiceDefinition> guarded = new ArrayList<>();
     services.stream().map(policy::guard).forEach(guarded::add);
@@ -152,9 +156,9 @@ public final class PublicPort {
   /** Gives the calls in progress a while to end. */
   void close() {
     try {
-      server.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      server.awaitTermination(Schedulers.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
       server.shutdownNow();
-      server.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      server.awaitTermination(Schedulers.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       server.shutdownNow();

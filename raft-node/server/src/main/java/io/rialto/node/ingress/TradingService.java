@@ -3,13 +3,16 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveException;
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.ingress.auth.Authentication;
-import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.ingress.batch.CommandIntake;
+import io.rialto.node.ingress.call.Failures;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.reads.AuditDump;
 import io.rialto.node.ingress.reads.ReadCaller;
@@ -19,8 +22,6 @@ import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Tier;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Operations;
@@ -274,8 +275,8 @@ final class TradingService extends TradingGrpc.TradingImplBase implements Comman
     Future<?> unused =
         timer.scheduleWithFixedDelay(
             () -> streams.forEach(CommandStream::endIfRevoked),
-            Limits.LOG_IN_LOOK_MILLIS,
-            Limits.LOG_IN_LOOK_MILLIS,
+            IngressLimits.LOG_IN_LOOK_MILLIS,
+            IngressLimits.LOG_IN_LOOK_MILLIS,
             TimeUnit.MILLISECONDS);
   }
 

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.rialto.metrics.Metric;
+import io.rialto.node.clock.Seconds;
 import io.rialto.node.sequencer.AnswerFigures;
 import io.rialto.proto.shape.AnswerTimes;
 import java.util.List;

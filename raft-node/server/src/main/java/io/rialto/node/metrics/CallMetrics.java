@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.rialto.metrics.Metric;
+import io.rialto.node.clock.Seconds;
 import io.rialto.node.sequencer.CallFigures;
 import io.rialto.node.sequencer.CallFigures.OfMethod;
 import io.rialto.node.sequencer.ResultCategory;

@@ -3,6 +3,7 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
+import io.rialto.node.clock.Seconds;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.node.sequencer.AnswerFigures;
 import io.rialto.node.sequencer.ResultCategory;

@@ -5,8 +5,8 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.rialto.metrics.Metric;
-import io.rialto.node.raft.LogFigures;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.server.LogFigures;
+import io.rialto.node.raft.server.RaftNode;
 
 /** How far each follower is behind; only the leader has it, and says it. */
 final class FollowerLag implements Collector {

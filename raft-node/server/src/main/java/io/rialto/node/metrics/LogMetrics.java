@@ -3,9 +3,9 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.raft.LogFigures;
-import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.apply.ApplyFigures;
+import io.rialto.node.raft.server.LogFigures;
+import io.rialto.node.raft.server.RaftNode;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 

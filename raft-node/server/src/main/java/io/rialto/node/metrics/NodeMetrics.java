@@ -4,10 +4,12 @@ import io.prometheus.metrics.model.registry.Collector;
 import io.rialto.metrics.CertificateMetrics;
 import io.rialto.metrics.Metric;
 import io.rialto.metrics.Metrics;
+import io.rialto.node.archive.service.ArchiveMetrics;
+import io.rialto.node.backup.service.BackupMetrics;
+import io.rialto.node.health.Health;
 import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ops.Health;
-import io.rialto.node.ops.Transport;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.server.RaftNode;
+import io.rialto.node.transport.Transport;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 

@@ -3,8 +3,8 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.ops.Problem.Cause;
-import io.rialto.node.ops.Problems;
+import io.rialto.node.health.Problem.Cause;
+import io.rialto.node.health.Problems;
 
 /** One series for each cause, present also while the node is healthy. */
 record ProblemMetrics(Problems problems) implements MeterBinder {

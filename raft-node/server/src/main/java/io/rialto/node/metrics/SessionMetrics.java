@@ -3,9 +3,9 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.ingress.auth.LogInCounts;
-import io.rialto.node.ingress.policy.Refusals;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.access.service.LogInCounts;
+import io.rialto.node.ingress.call.Refusals;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.proto.trading.ResultCode;
 
 /** Who is there: sessions, people who log in, and callers who are refused. */

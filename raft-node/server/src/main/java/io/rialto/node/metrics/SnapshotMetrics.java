@@ -3,8 +3,9 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.raft.LogFigures;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.clock.Seconds;
+import io.rialto.node.raft.server.LogFigures;
+import io.rialto.node.raft.server.RaftNode;
 
 /** Snapshots, taken and received. */
 final class SnapshotMetrics implements MeterBinder {

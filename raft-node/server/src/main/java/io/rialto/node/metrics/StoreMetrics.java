@@ -3,7 +3,7 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.metrics.Metric;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.node.store.StoreFigures;
 import java.util.function.ToLongFunction;
 

@@ -1,6 +1,6 @@
 package io.rialto.node.offline;
 
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;

@@ -1,7 +1,7 @@
 package io.rialto.node.offline;
 
+import io.rialto.node.directory.Incarnation;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.ops.Incarnation;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.StoreException;

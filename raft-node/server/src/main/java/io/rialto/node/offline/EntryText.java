@@ -6,7 +6,7 @@ import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Code;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedCard;

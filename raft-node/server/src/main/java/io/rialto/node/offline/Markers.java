@@ -1,8 +1,8 @@
 package io.rialto.node.offline;
 
-import io.rialto.node.ops.DamageRecord;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.directory.DamageRecord;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.DirectoryMark;
 import io.rialto.node.raft.HashDispute;
 import io.rialto.node.raft.apply.DisputeFile;
 import io.rialto.node.repair.RestartRepair;

@@ -1,15 +1,15 @@
 package io.rialto.node.offline;
 
-import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Identity;
+import io.rialto.node.directory.Identity.ForeignDirectoryException;
+import io.rialto.node.directory.Incarnation;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Identity;
-import io.rialto.node.ops.Identity.ForeignDirectoryException;
-import io.rialto.node.ops.Incarnation;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.statemachine.Takeovers;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;

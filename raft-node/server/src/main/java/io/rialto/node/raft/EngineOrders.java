@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
 import com.google.common.base.Throwables;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.process.Schedulers;
 import io.rialto.ratis.TermBoundChange;
 import java.io.IOException;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public final class EngineOrders {
   private final AtomicLong callIds = new AtomicLong();
   private final AtomicInteger transfers = new AtomicInteger();
 
-  EngineOrders(RaftServer server, RaftPeerId self, RaftGroupId group) {
+  public EngineOrders(RaftServer server, RaftPeerId self, RaftGroupId group) {
     this.server = server;
     this.self = self;
     this.group = group;
@@ -87,7 +87,7 @@ public final class EngineOrders {
    * @param to the member that is to have it; null for whichever the others elect
    * @return ends when this node no longer leads; fails if it never did, or still does
    */
-  CompletableFuture<Void> handOver(String to) {
+  public CompletableFuture<Void> handOver(String to) {
     transfers.incrementAndGet();
     CompletableFuture<Void> transfer = requestTransfer(to);
     // A transfer that Ratis never ends must not count for ever.
@@ -99,7 +99,7 @@ public final class EngineOrders {
   }
 
   /** Whether a {@link #handOver} is in flight and within its timeout. Ratis then takes no entry. */
-  boolean isHandingOver() {
+  public boolean isHandingOver() {
     return transfers.get() > 0;
   }
 

@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.ops.Advice;
+import io.rialto.node.process.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 

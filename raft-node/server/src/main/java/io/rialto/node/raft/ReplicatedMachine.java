@@ -1,11 +1,11 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.Fitness;
 import io.rialto.proto.log.HashReport;

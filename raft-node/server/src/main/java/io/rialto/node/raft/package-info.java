@@ -1,11 +1,12 @@
 /**
- * Runs trading or a custom state machine on Ratis: it applies entries to the store, takes and loads
- * snapshots, and halts on errors.
+ * The replicated state machine as the rest of a node sees it: {@link
+ * io.rialto.node.raft.ReplicatedMachine}, its views, its leadership and its failures. {@code
+ * raft.server} implements it on Ratis, and the simulation without.
  *
- * <p>Holds no replicated state of its own and knows no rule. Anything unexpected here halts the
- * process: a node that halts is brought back by its supervisor, a node that guesses diverges.
+ * <p>This package and those below it hold no replicated state of their own and know no rule.
+ * Anything unexpected halts the process: a node that halts is brought back by its supervisor, a
+ * node that guesses diverges.
  *
- * <p>The only importer of Ratis, with its subpackages, which have elections and membership. Must
- * not import {@code trading}, {@code plugged}, {@code sequencer} or {@code ingress}.
+ * <p>Must not import {@code sequencer}, {@code application} or {@code ingress}.
  */
 package io.rialto.node.raft;

@@ -1,6 +1,6 @@
 package io.rialto.node.repair;
 
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.raft.ratis.LogScan;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.CheckpointVerifier;

@@ -1,10 +1,10 @@
 package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.ops.Advice;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Member;
+import io.rialto.node.cluster.bootstrap.Barrier;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.member.Member;
+import io.rialto.node.process.Advice;
 import io.rialto.node.store.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

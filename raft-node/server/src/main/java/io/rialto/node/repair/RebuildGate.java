@@ -2,13 +2,13 @@ package io.rialto.node.repair;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.bootstrap.JoinRecord;
-import io.rialto.node.bootstrap.PeerClient;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.Transport;
+import io.rialto.node.cluster.bootstrap.Barrier;
+import io.rialto.node.cluster.bootstrap.BootstrapLimits;
+import io.rialto.node.cluster.bootstrap.JoinRecord;
+import io.rialto.node.cluster.bootstrap.PeerClient;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.transport.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.ReserveRepairReply;
@@ -154,7 +154,7 @@ final class RebuildGate {
     List<NodeStatus> statuses = new ArrayList<>();
     for (String id : List.copyOf(known.keySet())) {
       Optional<NodeStatus> status =
-          PeerClient.status(id, channel(id), Limits.REPAIR_CALL_MILLIS_MAX);
+          PeerClient.status(id, channel(id), BootstrapLimits.REPAIR_CALL_MILLIS_MAX);
       if (status.isPresent() && PeerClient.isFrom(status.get(), membership.cluster(), id)) {
         statuses.add(status.get());
         meet(voters(status.get()));
@@ -182,7 +182,7 @@ final class RebuildGate {
 
   private ClusterGrpc.ClusterBlockingStub calls(String id) {
     return ClusterGrpc.newBlockingStub(channel(id))
-        .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        .withDeadlineAfter(BootstrapLimits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   private ManagedChannel channel(String id) {

@@ -1,6 +1,6 @@
 package io.rialto.node.repair;
 
-import io.rialto.node.ops.Problem;
+import io.rialto.node.health.Problem;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

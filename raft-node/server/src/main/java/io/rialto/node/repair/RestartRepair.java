@@ -1,19 +1,18 @@
 package io.rialto.node.repair;
 
 import com.google.common.base.Throwables;
-import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.ops.Advice;
-import io.rialto.node.ops.DamageRecord;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DiskGuard;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.Finding;
-import io.rialto.node.ops.Floor;
-import io.rialto.node.ops.Identity;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.Reasons;
-import io.rialto.node.ops.Transport;
+import io.rialto.node.cluster.bootstrap.Barrier;
+import io.rialto.node.cluster.bootstrap.BootstrapLimits;
+import io.rialto.node.directory.DamageRecord;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.DiskGuard;
+import io.rialto.node.directory.Finding;
+import io.rialto.node.directory.Floor;
+import io.rialto.node.directory.Identity;
+import io.rialto.node.member.Membership;
+import io.rialto.node.process.Advice;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.Corruption;
@@ -21,6 +20,7 @@ import io.rialto.node.store.DamagedFileException;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDamagedException;
 import io.rialto.node.store.StoreException;
+import io.rialto.node.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +191,7 @@ public final class RestartRepair {
       LOG.warn("{}", progress);
     }
     while (barrier.isEmpty()) {
-      TimeUnit.MILLISECONDS.sleep(Limits.REPAIR_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(RepairLimits.REPAIR_LOOK_MILLIS);
       barrier = gate.commitAnotherBarrier();
     }
     return barrier.get();
@@ -222,7 +222,9 @@ public final class RestartRepair {
     gate.meet(StoredReplica.otherVoters(group, membership));
     long patience =
         TimeUnit.MILLISECONDS.toNanos(
-            cannotRun ? Limits.REPAIR_WAIT_MILLIS_MAX : Limits.REPAIR_CALL_MILLIS_MAX);
+            cannotRun
+                ? RepairLimits.REPAIR_WAIT_MILLIS_MAX
+                : BootstrapLimits.REPAIR_CALL_MILLIS_MAX);
     long since = System.nanoTime();
     String reason = "";
     do {
@@ -245,7 +247,7 @@ public final class RestartRepair {
           || (cannotRun && objection.filter(RebuildGate.Objection::isPassing).isPresent())) {
         since = System.nanoTime();
       }
-      TimeUnit.MILLISECONDS.sleep(Limits.REPAIR_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(RepairLimits.REPAIR_LOOK_MILLIS);
     } while (gate.canOpen() && System.nanoTime() - since < patience);
     if (!cannotRun) {
       // Restarts in vain must end too.

@@ -1,17 +1,16 @@
 package io.rialto.node.repair;
 
 import com.google.common.util.concurrent.RateLimiter;
-import io.rialto.node.hosting.Takeovers;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Finding;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Reasons;
-import io.rialto.node.raft.NodeStorage;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Finding;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.NotOpenException;
-import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.raft.ratis.RunningLog;
+import io.rialto.node.raft.server.NodeStorage;
+import io.rialto.node.raft.server.RaftNode;
+import io.rialto.node.statemachine.Takeovers;
 import io.rialto.node.store.CheckpointVerifier;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.ratis.KnownFile;
@@ -241,7 +240,7 @@ final class Scrub {
     // closed.
     node.machine()
         .whenApplied(node.machine().lastLogIndex() + 1)
-        .orTimeout(Limits.REPAIR_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .orTimeout(RepairLimits.REPAIR_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .join();
     node.storage().takeSnapshot().join();
     StoredSnapshot taken = node.storage().publishedSnapshot().orElseThrow();

@@ -2,15 +2,14 @@ package io.rialto.node.repair;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.files.DurableFiles;
-import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Finding;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Problem;
-import io.rialto.node.ops.Reasons;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.cluster.bootstrap.Barrier;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Finding;
+import io.rialto.node.health.Problem;
+import io.rialto.node.process.Reasons;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.raft.NotOpenException;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.proto.cluster.ScrubReply;
@@ -102,7 +101,8 @@ public final class Scrubber implements AutoCloseable {
       Files.createFile(stamp);
     }
     scrubbedMillis = Files.getLastModifiedTime(stamp).toMillis();
-    thread.scheduleWithFixedDelay(this::look, 0, Limits.REPAIR_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    thread.scheduleWithFixedDelay(
+        this::look, 0, RepairLimits.REPAIR_LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -225,7 +225,7 @@ public final class Scrubber implements AutoCloseable {
     Scrub first = pass();
     ScrubReply.Builder result = ScrubReply.newBuilder().setVerifiedBytes(first.bytes());
     first.findings().stream()
-        .limit(Limits.SCRUB_FINDINGS_MAX)
+        .limit(RepairLimits.SCRUB_FINDINGS_MAX)
         .map(Finding::detail)
         .forEach(result::addDamage);
     boolean mayRepair = options.repairsPerDay > 0;

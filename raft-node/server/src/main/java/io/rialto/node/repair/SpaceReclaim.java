@@ -1,9 +1,9 @@
 package io.rialto.node.repair;
 
-import io.rialto.node.ops.DiskGuard;
-import io.rialto.node.ops.Problem;
-import io.rialto.node.raft.NodeStorage;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.directory.DiskGuard;
+import io.rialto.node.health.Problem;
+import io.rialto.node.raft.server.NodeStorage;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +83,9 @@ final class AdmissionControl {
     InputDeadline deadline = ofCaller;
     if (operation.sentMillis() != 0) {
       long leftMillis =
-          operation.sentMillis() + Limits.REQUEST_SKEW_MILLIS_MAX - logTimeMillis.getAsLong();
+          operation.sentMillis()
+              + SequencerLimits.REQUEST_SKEW_MILLIS_MAX
+              - logTimeMillis.getAsLong();
       deadline =
           InputDeadline.earlier(
               ofCaller, InputDeadline.of(clock.nanos(), TimeUnit.MILLISECONDS.toNanos(leftMillis)));

@@ -2,7 +2,6 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +56,9 @@ final class Answers {
           !operation.mayBeLarge() || large.add(operation.caller(), operation.command().getCall());
     }
     int owedToCaller = countByCaller(operations, 1);
-    return (owed.addAndGet(operations.size()) <= Limits.COMMANDS_UNANSWERED_MAX
+    return (owed.addAndGet(operations.size()) <= SequencerLimits.COMMANDS_UNANSWERED_MAX
             || sure
-            || owedToCaller <= Limits.STREAM_UNANSWERED_SURE)
+            || owedToCaller <= SequencerLimits.STREAM_UNANSWERED_SURE)
         && fits;
   }
 
@@ -111,7 +110,7 @@ final class Answers {
 
   /** Whether so many results wait for the responder that further ones could fill the heap. */
   boolean isBehind() {
-    return entriesQueued.get() >= Limits.ENTRIES_UNANSWERED_MAX;
+    return entriesQueued.get() >= SequencerLimits.ENTRIES_UNANSWERED_MAX;
   }
 
   /** Answers that nothing happened: {@code first} to the first, {@code behind} to the others. */
@@ -180,7 +179,7 @@ final class Answers {
   }
 
   private void entryBegun() {
-    if (entriesQueued.getAndDecrement() == Limits.ENTRIES_UNANSWERED_MAX) {
+    if (entriesQueued.getAndDecrement() == SequencerLimits.ENTRIES_UNANSWERED_MAX) {
       caughtUp.run();
     }
   }

@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.machine.plugin.Contract;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,7 +116,8 @@ public final class CallFigures {
     Map<String, OfMethod> before = new HashMap<>();
     table.byRequestType().values().forEach(method -> before.put(method.name, method));
     Map<String, OfMethod> byRequestType = new HashMap<>();
-    for (Contract.Method method : source.stream().limit(Limits.METRIC_METHODS_MAX).toList()) {
+    for (Contract.Method method :
+        source.stream().limit(SequencerLimits.METRIC_METHODS_MAX).toList()) {
       OfMethod kept = before.get(method.name());
       byRequestType.put(
           method.request().getDescriptorForType().getFullName(),

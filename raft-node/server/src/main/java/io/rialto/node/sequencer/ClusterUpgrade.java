@@ -1,7 +1,5 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.CodePart;
@@ -10,6 +8,8 @@ import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.statemachine.HostedMachine;
+import io.rialto.node.statemachine.TargetFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

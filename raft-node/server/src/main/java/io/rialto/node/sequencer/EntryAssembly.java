@@ -1,11 +1,11 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.statemachine.RuleTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -124,9 +124,9 @@ final class EntryAssembly implements InputContext {
    */
   boolean mayFill(int underWay) {
     return underWay == 0
-        || (underWay < Limits.ENTRIES_IN_FLIGHT_MAX
+        || (underWay < RaftLimits.ENTRIES_IN_FLIGHT_MAX
             && !cap.mayOverflow()
-            && lanes.waiting() >= Limits.ENTRY_AHEAD_OPERATIONS_MIN);
+            && lanes.waiting() >= SequencerLimits.ENTRY_AHEAD_OPERATIONS_MIN);
   }
 
   /** Fills the entry of this number with what may go into it at this log time. */
@@ -202,7 +202,8 @@ final class EntryAssembly implements InputContext {
 
   /** For the lane's next command that lacks input. */
   private void lookAheadOnce(Lane lane, long logTime) {
-    List<Waiting> first = lane.waiting.stream().limit(Limits.LOOK_AHEAD_COMMANDS_MAX).toList();
+    List<Waiting> first =
+        lane.waiting.stream().limit(SequencerLimits.LOOK_AHEAD_COMMANDS_MAX).toList();
     for (int at = Math.max(1, lane.lookedAhead); at < first.size(); at++) {
       Waiting next = first.get(at);
       String missing = next.isUntimely(logTime) ? null : missingFor(next, logTime);

@@ -3,7 +3,6 @@ package io.rialto.node.sequencer;
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.MemberMove;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
@@ -118,17 +117,19 @@ public final class EntryBuilder {
   }
 
   boolean hasRoom() {
-    return count < Limits.ENTRY_OPERATIONS_MAX
-        && bytes + OPERATION_BYTES_MAX <= Limits.ENTRY_BYTES_MAX;
+    return count < SequencerLimits.ENTRY_OPERATIONS_MAX
+        && bytes + OPERATION_BYTES_MAX <= SequencerLimits.ENTRY_BYTES_MAX;
   }
 
   static int bytesMax(Waiting operation) {
-    return operation.operation().hasPutStudents() ? Limits.STUDENTS_BYTES_MAX : OPERATION_BYTES_MAX;
+    return operation.operation().hasPutStudents()
+        ? SequencerLimits.STUDENTS_BYTES_MAX
+        : OPERATION_BYTES_MAX;
   }
 
   /** Only a part of a class list can take more than {@link #hasRoom} has allowed for. */
   boolean hasRoomFor(Waiting operation) {
-    return bytes + operation.bytes() <= Limits.ENTRY_BYTES_MAX;
+    return bytes + operation.bytes() <= SequencerLimits.ENTRY_BYTES_MAX;
   }
 
   /** The entry, for the caller to add about so many bytes of the state machine's own. */
@@ -140,8 +141,8 @@ public final class EntryBuilder {
 
   /** Whether a quote of this size fits, and an operation after it. */
   public boolean hasRoomForQuote(int size) {
-    return entry.getQuotesCount() < Limits.ENTRY_QUOTES_MAX
-        && bytes + size + OPERATION_BYTES_MAX <= Limits.ENTRY_BYTES_MAX;
+    return entry.getQuotesCount() < SequencerLimits.ENTRY_QUOTES_MAX
+        && bytes + size + OPERATION_BYTES_MAX <= SequencerLimits.ENTRY_BYTES_MAX;
   }
 
   /** If an attempt of the command gets into this entry, the listener learns its place, from 1. */

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Cost;
+import io.rialto.node.statemachine.RuleTimes;
 import java.util.List;
 
 /**

@@ -1,11 +1,10 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.statemachine.HostedMachine;
+import io.rialto.node.statemachine.RuleTimes;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -91,7 +90,7 @@ final class EntryOutcomes {
   /** As {@link Sequencer#isBusy}. */
   boolean isBusy() {
     long now = operationsApplied;
-    boolean busy = now - operationsSeen >= Limits.PACE_BUSY_OPERATIONS;
+    boolean busy = now - operationsSeen >= SequencerLimits.PACE_BUSY_OPERATIONS;
     operationsSeen = now;
     return busy;
   }

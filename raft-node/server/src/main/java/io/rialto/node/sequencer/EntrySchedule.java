@@ -1,9 +1,9 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * when a tick or the state machine's own work is due. Used by the sequencer's thread.
  */
 final class EntrySchedule {
-  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(ClockLimits.TICK_MILLIS);
 
   private final NodeClock clock;
   private final LongSupplier logTimeMillis;
@@ -81,7 +81,7 @@ final class EntrySchedule {
     long holdMillis = TimeUnit.NANOSECONDS.toMillis(holdNanos());
     return holdMillis > 0
         ? holdMillis + 1
-        : Math.max(1, Math.min(Limits.TICK_MILLIS / 4, millisUntilDue()));
+        : Math.max(1, Math.min(ClockLimits.TICK_MILLIS / 4, millisUntilDue()));
   }
 
   /** Until the entry that the state machine has asked for. An entry in flight will ask again. */

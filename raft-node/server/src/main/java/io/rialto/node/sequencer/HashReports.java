@@ -1,6 +1,5 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.HashReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,7 @@ final class HashReports implements EntryContributor {
 
   /** Drops a report that the next entry has no room for. */
   void add(HashReport report) {
-    if (waiting.size() < Limits.ENTRY_HASH_REPORTS_MAX) {
+    if (waiting.size() < SequencerLimits.ENTRY_HASH_REPORTS_MAX) {
       waiting.add(report);
     }
   }

@@ -1,6 +1,5 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 record InputDeadline(long nanos) {
   private static final long MARGIN_NANOS_MAX =
-      TimeUnit.MILLISECONDS.toNanos(Limits.DEADLINE_MARGIN_MILLIS_MAX);
+      TimeUnit.MILLISECONDS.toNanos(SequencerLimits.DEADLINE_MARGIN_MILLIS_MAX);
 
   /** A longer timeout counts as this, so that differences of the clock cannot overflow. */
   private static final long TIMEOUT_NANOS_MAX = TimeUnit.DAYS.toNanos(365);

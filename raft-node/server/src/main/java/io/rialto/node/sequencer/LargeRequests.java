@@ -1,6 +1,5 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.MachineCall;
 import java.util.HashMap;
@@ -31,8 +30,9 @@ public final class LargeRequests {
     synchronized (this) {
       bytes += more;
       bytesByCaller.merge(caller, more, (had, added) -> had + added == 0 ? null : had + added);
-      return bytes <= Limits.LARGE_REQUESTS_BYTES_MAX
-          && bytesByCaller.getOrDefault(caller, 0L) <= Limits.USER_LARGE_REQUESTS_BYTES_MAX;
+      return bytes <= SequencerLimits.LARGE_REQUESTS_BYTES_MAX
+          && bytesByCaller.getOrDefault(caller, 0L)
+              <= SequencerLimits.USER_LARGE_REQUESTS_BYTES_MAX;
     }
   }
 }

@@ -1,9 +1,8 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.machine.plugin.RuleLimits;
-import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Cost;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.statemachine.RuleTimes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Caps the custom commands in a log entry by what earlier ones of their type have cost, since a
  * command's own cost shows only when it is applied. The aim is half of what fills an entry, and
- * {@link Limits#ENTRY_RULE_MILLIS} in rules as this node has timed them.
+ * {@link SequencerLimits#ENTRY_RULE_MILLIS} in rules as this node has timed them.
  *
  * <p>A type's first command goes alone. As in TCP's slow start, an entry then takes at most twice
  * as many of a type as recent entries have run, so a burst is measured before it fills one.
@@ -23,9 +22,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MeasuredCap implements EntryCap {
   private static final double SHARE_MAX = 0.5;
-  private static final long RULE_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.ENTRY_RULE_MILLIS);
+  private static final long RULE_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(SequencerLimits.ENTRY_RULE_MILLIS);
   private static final long WINDOW_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(Limits.CUSTOM_WINDOW_MILLIS);
+      TimeUnit.MILLISECONDS.toNanos(SequencerLimits.CUSTOM_WINDOW_MILLIS);
 
   /** By the name of the request's type, of which the jar has a fixed number. */
   private final Map<String, History> histories = new HashMap<>();
@@ -60,7 +60,7 @@ public final class MeasuredCap implements EntryCap {
 
     int windowAt(long nowNanos) {
       boolean isCurrent = nowNanos - windowUsedNanos <= WINDOW_NANOS;
-      return Math.max(Limits.CUSTOM_WINDOW_MIN, isCurrent ? window : 0);
+      return Math.max(SequencerLimits.CUSTOM_WINDOW_MIN, isCurrent ? window : 0);
     }
 
     void learn(Measured entry, long nowNanos) {

@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import com.google.protobuf.UnknownFieldSet;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.EndSession;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.OpenSession;
@@ -49,13 +48,13 @@ public final class Operations {
     if (shape != null) {
       return shape;
     }
-    return sent.getSequence() - sent.getLowestUnanswered() < Limits.SEQUENCE_WINDOW
+    return sent.getSequence() - sent.getLowestUnanswered() < SequencerLimits.SEQUENCE_WINDOW
         ? null
         : Refusal.overloaded(
             "sequence "
                 + sent.getSequence()
                 + " is "
-                + Limits.SEQUENCE_WINDOW
+                + SequencerLimits.SEQUENCE_WINDOW
                 + " or more above the lowest unanswered one, "
                 + sent.getLowestUnanswered());
   }
@@ -68,13 +67,13 @@ public final class Operations {
 
   /** What is wrong with a request id, which may be empty; null if nothing. */
   public static Refusal requestIdFault(String id) {
-    if (id.length() > Limits.REQUEST_ID_LENGTH_MAX
+    if (id.length() > SequencerLimits.REQUEST_ID_LENGTH_MAX
         || !id.chars().allMatch(c -> c >= ' ' && c <= '~')) {
       return Refusal.invalid(
           "the request id of "
               + id.length()
               + " characters is not 1 to "
-              + Limits.REQUEST_ID_LENGTH_MAX
+              + SequencerLimits.REQUEST_ID_LENGTH_MAX
               + " printable ASCII characters");
     }
     return null;

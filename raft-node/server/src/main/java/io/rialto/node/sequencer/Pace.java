@@ -1,6 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.clock.ClockLimits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -65,8 +65,8 @@ final class Pace {
    * operations do. One entry alone is never a lag, however long it takes.
    */
   static int weight(int operations, long ruleNanos) {
-    long freeNanos = TimeUnit.MILLISECONDS.toNanos(Limits.PACE_FREE_RULE_MILLIS);
-    long byTime = Limits.PACE_FREE_OPERATIONS * Math.min(ruleNanos, freeNanos) / freeNanos;
+    long freeNanos = TimeUnit.MILLISECONDS.toNanos(SequencerLimits.PACE_FREE_RULE_MILLIS);
+    long byTime = SequencerLimits.PACE_FREE_OPERATIONS * Math.min(ruleNanos, freeNanos) / freeNanos;
     return (int) Math.max(operations, byTime);
   }
 
@@ -97,24 +97,27 @@ final class Pace {
       long lag = behind(follower.getValue());
       if (lag != UNKNOWN
           && !stragglers.contains(follower.getKey())
-          && isWithin(Limits.PACE_READING_MILLIS_MAX, follower.getValue().readNanos, nowNanos)) {
+          && isWithin(
+              SequencerLimits.PACE_READING_MILLIS_MAX, follower.getValue().readNanos, nowNanos)) {
         behind = Math.max(behind, lag);
       }
     }
-    long over = Math.min(behind, Limits.PACE_FULL_OPERATIONS) - Limits.PACE_FREE_OPERATIONS;
+    long over =
+        Math.min(behind, SequencerLimits.PACE_FULL_OPERATIONS)
+            - SequencerLimits.PACE_FREE_OPERATIONS;
     if (over <= 0) {
       return 0;
     }
-    return TimeUnit.MILLISECONDS.toNanos(Limits.PACE_HOLD_MILLIS_MAX)
+    return TimeUnit.MILLISECONDS.toNanos(SequencerLimits.PACE_HOLD_MILLIS_MAX)
         * over
-        / (Limits.PACE_FULL_OPERATIONS - Limits.PACE_FREE_OPERATIONS);
+        / (SequencerLimits.PACE_FULL_OPERATIONS - SequencerLimits.PACE_FREE_OPERATIONS);
   }
 
   private void findStragglers(long nowNanos) {
     followers
         .values()
         .removeIf(
-            follower -> !isWithin(2 * Limits.CLOCK_READ_MILLIS, follower.readNanos, nowNanos));
+            follower -> !isWithin(2 * ClockLimits.CLOCK_READ_MILLIS, follower.readNanos, nowNanos));
     boolean quorumKeepsUp =
         2 * followers.values().stream().filter(this::keepsUp).count() >= followers.size();
     followers.forEach(
@@ -127,7 +130,7 @@ final class Pace {
           } else if (!quorumKeepsUp) {
             laggingSinceNanos.remove(node);
           } else if (!isWithin(
-              Limits.PACE_STRAGGLER_MILLIS_MAX,
+              SequencerLimits.PACE_STRAGGLER_MILLIS_MAX,
               laggingSinceNanos.computeIfAbsent(node, first -> nowNanos),
               nowNanos)) {
             stragglers.add(node);
@@ -136,7 +139,7 @@ final class Pace {
   }
 
   private boolean keepsUp(Progress follower) {
-    return behind(follower) <= Limits.PACE_FREE_OPERATIONS;
+    return behind(follower) <= SequencerLimits.PACE_FREE_OPERATIONS;
   }
 
   private static boolean isWithin(long millis, long sinceNanos, long nowNanos) {

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.clock.NodeClock;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +34,7 @@ public final class PeerClocks {
 
     boolean isClose(long millis, long nowNanos) {
       return Math.abs(millis - millisAt(nowNanos)) - uncertaintyMillis
-          <= Limits.CLOCK_SKEW_MILLIS_MAX;
+          <= ClockLimits.CLOCK_SKEW_MILLIS_MAX;
     }
   }
 

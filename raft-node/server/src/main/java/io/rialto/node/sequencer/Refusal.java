@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.Chassis;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.SchemaFingerprint;
@@ -61,16 +60,18 @@ public record Refusal(
   /** Points to the leader, which is null if none is known. */
   public static Refusal notLeader(Leader leader) {
     return leader == null
-        ? new Refusal(ResultCode.NOT_LEADER, "no leader is known", Limits.RETRY_SOON_MILLIS, null)
+        ? new Refusal(
+            ResultCode.NOT_LEADER, "no leader is known", SequencerLimits.RETRY_SOON_MILLIS, null)
         : new Refusal(
             ResultCode.NOT_LEADER,
             "the leader is " + leader.getNodeId() + " at " + leader.getEndpoint(),
-            Limits.RETRY_SOON_MILLIS,
+            SequencerLimits.RETRY_SOON_MILLIS,
             leader);
   }
 
   public static Refusal overloaded(String message) {
-    return new Refusal(ResultCode.OVERLOADED, message, Limits.RETRY_OVERLOADED_MILLIS, null);
+    return new Refusal(
+        ResultCode.OVERLOADED, message, SequencerLimits.RETRY_OVERLOADED_MILLIS, null);
   }
 
   /** The caller has reached a limit of their tier. */
@@ -90,14 +91,14 @@ public record Refusal(
     return new Refusal(
         ResultCode.OVERLOADED,
         message,
-        Limits.RETRY_OVERLOADED_MILLIS,
+        SequencerLimits.RETRY_OVERLOADED_MILLIS,
         null,
         0,
         FormatRefusal.REASON);
   }
 
   public static Refusal unavailable(String message) {
-    return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_SOON_MILLIS, null);
+    return new Refusal(ResultCode.UNAVAILABLE, message, SequencerLimits.RETRY_SOON_MILLIS, null);
   }
 
   static Refusal outdated(int format) {
@@ -114,17 +115,18 @@ public record Refusal(
             + " and log time is "
             + logTimeMillis
             + ": it was held up, or its sender's clock is off",
-        Limits.RETRY_SOON_MILLIS,
+        SequencerLimits.RETRY_SOON_MILLIS,
         null,
         logTimeMillis);
   }
 
   static Refusal diskLow(String message) {
-    return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_DISK_MILLIS, null);
+    return new Refusal(ResultCode.UNAVAILABLE, message, SequencerLimits.RETRY_DISK_MILLIS, null);
   }
 
   public static Refusal disputed(HashDispute dispute) {
-    return new Refusal(ResultCode.UNAVAILABLE, dispute.reason(), Limits.RETRY_DISPUTE_MILLIS, null);
+    return new Refusal(
+        ResultCode.UNAVAILABLE, dispute.reason(), SequencerLimits.RETRY_DISPUTE_MILLIS, null);
   }
 
   /** For what stood behind a command of the same user that was sent back. */

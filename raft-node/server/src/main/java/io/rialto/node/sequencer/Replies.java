@@ -6,7 +6,6 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.shape.RequestIds;
 import io.rialto.proto.trading.EndSessionReply;
@@ -43,9 +42,9 @@ public final class Replies {
   /** The machine knows no clock of ours, so the hints for what it sends back are given here. */
   private static int retryAfterMillis(Outcome outcome) {
     if (outcome == Outcome.OVERLOADED) {
-      return Limits.RETRY_OVERLOADED_MILLIS;
+      return SequencerLimits.RETRY_OVERLOADED_MILLIS;
     }
-    return outcome == Outcome.PREDECESSOR_MISSING ? Limits.RETRY_SOON_MILLIS : 0;
+    return outcome == Outcome.PREDECESSOR_MISSING ? SequencerLimits.RETRY_SOON_MILLIS : 0;
   }
 
   public static Reply reply(Refusal refusal) {

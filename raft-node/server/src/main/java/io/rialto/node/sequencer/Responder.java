@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.process.Schedulers;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +92,7 @@ public final class Responder implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      if (!thread.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+      if (!thread.awaitTermination(Schedulers.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
         LOG.warn("answers are left undelivered");
       }
     } catch (InterruptedException e) {

@@ -1,8 +1,8 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.ClockReading;
@@ -150,7 +150,7 @@ public final class Sequencer implements AutoCloseable {
     if (!answers.owe(operations, sure)) {
       Refusal refusal =
           Refusal.overloaded(
-              Limits.COMMANDS_UNANSWERED_MAX
+              SequencerLimits.COMMANDS_UNANSWERED_MAX
                   + " commands wait on this node, or too many large ones");
       loop.execute(() -> answers.sendBack(operations, refusal, refusal));
     } else {
@@ -282,10 +282,11 @@ public final class Sequencer implements AutoCloseable {
   public void close() {
     loop.execute(
         () -> {
-          stopDeadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Limits.STOP_MILLIS_MAX);
+          stopDeadlineNanos =
+              clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Schedulers.STOP_MILLIS_MAX);
           leader.beginStop();
         });
-    loop.join(2L * Limits.STOP_MILLIS_MAX);
+    loop.join(2L * Schedulers.STOP_MILLIS_MAX);
   }
 
   private <T> CompletableFuture<T> request(Consumer<CompletableFuture<T>> request) {

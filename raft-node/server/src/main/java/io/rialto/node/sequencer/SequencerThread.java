@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.clock.NodeClock;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -68,7 +68,7 @@ public final class Stamps {
     nextSuspendCheckNanos = electedNanos;
     doubted = false;
     refusal = null;
-    steppedDownNanos = electedNanos - TimeUnit.MILLISECONDS.toNanos(Limits.STEP_DOWN_MILLIS);
+    steppedDownNanos = electedNanos - TimeUnit.MILLISECONDS.toNanos(ClockLimits.STEP_DOWN_MILLIS);
   }
 
   /**
@@ -77,9 +77,10 @@ public final class Stamps {
    */
   public synchronized long millis() {
     long wallMillis = clock.millis();
-    if (wallMillis - countedMillis(clock.nanos()) > Limits.CLOCK_SKEW_MILLIS_MAX
+    if (wallMillis - countedMillis(clock.nanos()) > ClockLimits.CLOCK_SKEW_MILLIS_MAX
         && clock.nanos() - nextSuspendCheckNanos >= 0) {
-      nextSuspendCheckNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
+      nextSuspendCheckNanos =
+          clock.nanos() + TimeUnit.MILLISECONDS.toNanos(ClockLimits.TICK_MILLIS);
       countSuspend(wallMillis);
     }
     long nowNanos = clock.nanos();
@@ -112,7 +113,7 @@ public final class Stamps {
     long confirmedMillis =
         electedMillis + slewedMillis + uptimeMillis.getAsLong() - electedUptimeMillis.getAsLong();
     long stepMillis = Math.min(wallMillis, confirmedMillis) - countedMillis(clock.nanos());
-    if (stepMillis > Limits.CLOCK_SKEW_MILLIS_MAX) {
+    if (stepMillis > ClockLimits.CLOCK_SKEW_MILLIS_MAX) {
       suspendedMillis += stepMillis;
       LOG.info("the host was suspended for {} s; timestamps follow its clock", stepMillis / 1000);
     }
@@ -153,10 +154,10 @@ public final class Stamps {
     if (verdict == ClockVerdict.OUTSIDE) {
       refuse(
           "the leader's clock is more than "
-              + Limits.CLOCK_SKEW_MILLIS_MAX
+              + ClockLimits.CLOCK_SKEW_MILLIS_MAX
               + " ms from a majority's");
       giveUp(nowNanos);
-    } else if (passed(doubtedSinceNanos, nowNanos, Limits.CLOCK_WAIT_MILLIS_MAX)) {
+    } else if (passed(doubtedSinceNanos, nowNanos, ClockLimits.CLOCK_WAIT_MILLIS_MAX)) {
       refuse("the leader does not know the clocks of a majority");
     }
     return false;
@@ -170,7 +171,7 @@ public final class Stamps {
   }
 
   private void giveUp(long nowNanos) {
-    if (passed(steppedDownNanos, nowNanos, Limits.STEP_DOWN_MILLIS)) {
+    if (passed(steppedDownNanos, nowNanos, ClockLimits.STEP_DOWN_MILLIS)) {
       steppedDownNanos = nowNanos;
       stepDown.run();
     }

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.clock.ClockLimits;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.RewindTimeReply;
 import java.time.Instant;
@@ -71,7 +71,7 @@ public final class TimeRewind implements EntryContributor {
   }
 
   private static boolean isAhead(long logTimeMillis, long clockMillis) {
-    return logTimeMillis - clockMillis > Limits.LOG_TIME_AHEAD_MILLIS_MAX;
+    return logTimeMillis - clockMillis > ClockLimits.LOG_TIME_AHEAD_MILLIS_MAX;
   }
 
   /**

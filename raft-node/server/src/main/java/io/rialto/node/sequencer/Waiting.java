@@ -2,7 +2,6 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.rows.StateReader;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
@@ -167,8 +166,8 @@ public record Waiting(
   /** Whether an earlier attempt's request id may have expired, for all that its timestamp says. */
   boolean isUntimely(long logTime) {
     return sentMillis != 0
-        && (sentMillis < logTime - Limits.REQUEST_SKEW_MILLIS_MAX
-            || sentMillis > logTime + Limits.REQUEST_SKEW_MILLIS_MAX);
+        && (sentMillis < logTime - SequencerLimits.REQUEST_SKEW_MILLIS_MAX
+            || sentMillis > logTime + SequencerLimits.REQUEST_SKEW_MILLIS_MAX);
   }
 
   private static Command commandOf(LoggedOperation operation) {

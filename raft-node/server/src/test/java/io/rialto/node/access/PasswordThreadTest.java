@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Context;
-import io.rialto.node.ingress.auth.CallScopedHashing;
+import io.rialto.node.access.service.CallScopedHashing;
 import io.rialto.node.sequencer.RefusedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

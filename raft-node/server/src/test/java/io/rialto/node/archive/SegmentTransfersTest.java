@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.base.Ticker;
 import com.google.common.reflect.Reflection;
+import io.rialto.node.archive.objects.FolderStore;
+import io.rialto.node.archive.objects.ObjectStore;
 import io.rialto.node.machine.chassis.ArchiveNote;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.AuditReader;
@@ -20,8 +22,6 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
-import io.rialto.node.objects.FolderStore;
-import io.rialto.node.objects.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

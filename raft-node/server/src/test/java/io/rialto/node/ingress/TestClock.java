@@ -1,6 +1,6 @@
 package io.rialto.node.ingress;
 
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.clock.NodeClock;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.ops.Identity;
-import io.rialto.node.ops.Member;
+import io.rialto.node.cluster.bootstrap.Barrier;
+import io.rialto.node.directory.Identity;
+import io.rialto.node.member.Member;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.Files;

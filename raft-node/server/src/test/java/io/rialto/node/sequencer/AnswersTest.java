@@ -7,7 +7,6 @@ import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +32,7 @@ class AnswersTest {
     EntryResult applied =
         new EntryResult(
             1, 1, 0, null, List.of(done), EntryCosts.NONE, List.of(), 7, 8, 1, false, 0, null);
-    for (int entry = 0; entry < Limits.ENTRIES_UNANSWERED_MAX; entry++) {
+    for (int entry = 0; entry < SequencerLimits.ENTRIES_UNANSWERED_MAX; entry++) {
       assertThat(slow.isBehind()).isFalse();
       slow.settle(operations("tom", 1), applied, true);
     }
@@ -47,16 +46,18 @@ class AnswersTest {
 
   @Test
   void aUserWhoFillsTheQueueKeepsNoOtherUserOut() {
-    List<Waiting> flood = operations("tom", Limits.COMMANDS_UNANSWERED_MAX);
+    List<Waiting> flood = operations("tom", SequencerLimits.COMMANDS_UNANSWERED_MAX);
     assertThat(answers.owe(flood, false)).isTrue();
 
     assertThat(answers.owe(operations("tom", 1), false)).isFalse();
-    assertThat(answers.owe(operations("alice", Limits.STREAM_UNANSWERED_SURE), false)).isTrue();
+    assertThat(answers.owe(operations("alice", SequencerLimits.STREAM_UNANSWERED_SURE), false))
+        .isTrue();
     assertThat(answers.owe(operations("alice", 1), false)).isFalse();
 
     Refusal refusal = Refusal.unavailable("lost");
     answers.sendBack(flood, refusal, refusal);
-    assertThat(answers.owe(operations("bob", Limits.COMMANDS_UNANSWERED_MAX), true)).isTrue();
+    assertThat(answers.owe(operations("bob", SequencerLimits.COMMANDS_UNANSWERED_MAX), true))
+        .isTrue();
     assertThat(answers.owe(operations("tom", 1), false)).as("he is owed little now").isTrue();
   }
 }

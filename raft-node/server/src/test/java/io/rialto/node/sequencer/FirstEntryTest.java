@@ -2,11 +2,11 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.directory.Incarnation;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Incarnation;
-import io.rialto.node.ops.OwnCluster;
+import io.rialto.node.member.OwnCluster;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

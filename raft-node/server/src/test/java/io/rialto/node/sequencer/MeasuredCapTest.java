@@ -3,9 +3,8 @@ package io.rialto.node.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.machine.plugin.RuleLimits;
-import io.rialto.node.hosting.RuleTimes;
 import io.rialto.node.machine.chassis.Cost;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.statemachine.RuleTimes;
 import io.rialto.proto.trading.ExecuteRequest;
 import java.util.Arrays;
 import java.util.Collections;
@@ -53,7 +52,7 @@ class MeasuredCapTest {
     entries(10, "Post", CHEAP);
     assertThat(entries(1, "Broadcast", A_TENTH)).containsExactly(1);
 
-    nowNanos += TimeUnit.MILLISECONDS.toNanos(Limits.CUSTOM_WINDOW_MILLIS + 1);
+    nowNanos += TimeUnit.MILLISECONDS.toNanos(SequencerLimits.CUSTOM_WINDOW_MILLIS + 1);
 
     assertThat(entries(2, "Post", CHEAP)).containsExactly(16, 32);
   }
@@ -169,7 +168,7 @@ class MeasuredCapTest {
   private int entry(Waiting command, Cost cost) {
     cap.beginEntry();
     int size = 0;
-    while (size < Limits.ENTRY_OPERATIONS_MAX && cap.admit(command, size, nowNanos)) {
+    while (size < SequencerLimits.ENTRY_OPERATIONS_MAX && cap.admit(command, size, nowNanos)) {
       size++;
     }
     long[] nanos = new long[size];

@@ -2,7 +2,6 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PaceTest {
   private static final long NOW = 77;
   private static final long HOLD_NANOS_MAX =
-      TimeUnit.MILLISECONDS.toNanos(Limits.PACE_HOLD_MILLIS_MAX);
+      TimeUnit.MILLISECONDS.toNanos(SequencerLimits.PACE_HOLD_MILLIS_MAX);
   private static final int OPERATIONS_PER_ENTRY = 4_096;
 
   private final Pace pace = new Pace();
@@ -73,7 +72,7 @@ class PaceTest {
   @Test
   void whoDoesNotAnswerIsNotWaitedFor() {
     readBehindBy(100);
-    long late = NOW + TimeUnit.MILLISECONDS.toNanos(Limits.PACE_READING_MILLIS_MAX) + 1;
+    long late = NOW + TimeUnit.MILLISECONDS.toNanos(SequencerLimits.PACE_READING_MILLIS_MAX) + 1;
     assertThat(pace.holdNanos(late - 1)).isEqualTo(HOLD_NANOS_MAX);
     assertThat(pace.holdNanos(late)).isZero();
   }

@@ -2,8 +2,8 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.clock.NodeClock;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -124,7 +124,7 @@ class StampsTest implements NodeClock {
       long before = stamps.millis();
       nowMillis += 1_000;
       assertThat(stamps.millis() - before).isBetween(888L, 1_112L);
-      if (nowMillis % Limits.CLOCK_READ_MILLIS == 0) {
+      if (nowMillis % ClockLimits.CLOCK_READ_MILLIS == 0) {
         readPeers();
       }
       assertThat(stamps.allowed()).isTrue();

@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.client.cli.S3Options;
-import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.archive.objects.StoreAddress;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.archive.ArchiveStores;
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.StoreException;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;

@@ -2,8 +2,8 @@ package io.rialto.node.backup;
 
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
-import io.rialto.node.objects.FolderStore;
-import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.archive.objects.FolderStore;
+import io.rialto.node.archive.objects.ObjectStore;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
 import java.io.Closeable;

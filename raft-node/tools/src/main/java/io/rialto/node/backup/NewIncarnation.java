@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.directory.Identity;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.proto.cluster.Incarnations;

@@ -3,11 +3,11 @@ package io.rialto.node.backup;
 import com.google.common.collect.Lists;
 import io.rialto.node.backup.Inventory.Chain;
 import io.rialto.node.backup.Verification.Use;
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.backup.source.ReplayedState;
+import io.rialto.node.clock.ClockLimits;
 import io.rialto.node.machine.chassis.LogClock;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupRecord;
@@ -162,7 +162,8 @@ final class Restoration {
             .mapToLong(BackupRecord::getTakenMillis)
             .reduce(System.currentTimeMillis(), Math::min);
     return clock.corrected(index, millis) < millis
-        || millis - Math.max(previousMillis, backedUpMillis) > Limits.LOG_TIME_AHEAD_MILLIS_MAX;
+        || millis - Math.max(previousMillis, backedUpMillis)
+            > ClockLimits.LOG_TIME_AHEAD_MILLIS_MAX;
   }
 
   private long lastRecorded() {

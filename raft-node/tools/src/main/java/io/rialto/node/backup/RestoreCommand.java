@@ -3,11 +3,10 @@ package io.rialto.node.backup;
 import io.rialto.client.cli.S3Options;
 import io.rialto.files.DurableFiles;
 import io.rialto.machine.plugin.MachineJar;
-import io.rialto.node.MachineOption;
 import io.rialto.node.archive.RetentionText;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.main.MachineOption;
 import io.rialto.node.offline.History;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
@@ -34,6 +33,9 @@ import picocli.CommandLine.Spec;
 /** Makes data directories for a new life of a cluster out of a backup. */
 @Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
+  /** The entries that {@code restore --try-upgrade} applies after that of the upgrade. */
+  private static final int UPGRADE_TRIAL_ENTRIES_MAX = 100_000;
+
   @Spec private CommandSpec spec;
 
   @Mixin private MachineOption machine;
@@ -159,7 +161,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
     Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
     PrintWriter out = spec.commandLine().getOut();
-    new UpgradeTrial(jar, History.WATCHDOG, Limits.UPGRADE_TRIAL_ENTRIES_MAX, out)
+    new UpgradeTrial(jar, History.WATCHDOG, UPGRADE_TRIAL_ENTRIES_MAX, out)
         .run(restoration, moment, workedOn());
   }
 

@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.archive.objects.ObjectStore;
+import io.rialto.node.process.Schedulers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.rialto.node.backup;
 
 import io.rialto.client.cli.S3Options;
 import io.rialto.client.sdk.ClientOptions;
-import io.rialto.node.MachineOption;
+import io.rialto.node.main.MachineOption;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupTakenRequest;

@@ -7,8 +7,7 @@ import io.rialto.node.offline.Checkpoint;
 import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Replay;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.proto.cluster.ClusterCensus;
 import java.io.IOException;
@@ -190,12 +189,12 @@ final class Comparison {
             entries.last(),
             stored -> {
               for (String command : text.commands(stored)) {
-                if (count.incrementAndGet() <= Limits.DIFF_ROWS_SHOWN_MAX) {
+                if (count.incrementAndGet() <= RowDifferences.DIFF_ROWS_SHOWN_MAX) {
                   out.println("  " + command);
                 }
               }
             });
-    if (count.get() > Limits.DIFF_ROWS_SHOWN_MAX) {
+    if (count.get() > RowDifferences.DIFF_ROWS_SHOWN_MAX) {
       out.println("  and more: --log " + entries.first() + ".." + entries.last() + " shows all");
     }
   }

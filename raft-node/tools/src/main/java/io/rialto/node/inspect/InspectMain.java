@@ -2,10 +2,10 @@ package io.rialto.node.inspect;
 
 import com.google.common.io.Closer;
 import io.rialto.client.cli.S3Options;
+import io.rialto.node.archive.objects.StoreAddress;
 import io.rialto.node.backup.BackupPlace;
-import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.offline.Scratch;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.worker.Worker;

@@ -4,7 +4,6 @@ import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.ops.Limits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +14,9 @@ import java.util.OptionalLong;
 
 /** The rows in which two states differ. Keeps only the first ones in memory, and counts all. */
 final class RowDifferences {
+  /** How many differing rows {@code inspect --diff} names; it counts all. */
+  public static final int DIFF_ROWS_SHOWN_MAX = 100;
+
   /** The state machine's own tables come first: they say most. */
   private static final List<Table> FIRST = List.of(Table.PLUGGED, Table.ACCOUNTS, Table.HOLDINGS);
 
@@ -62,7 +64,7 @@ final class RowDifferences {
       long index = ByteBuffer.wrap(key).getLong();
       firstAudited = OptionalLong.of(Math.min(index, firstAudited.orElse(index)));
     }
-    if (shown.size() < Limits.DIFF_ROWS_SHOWN_MAX) {
+    if (shown.size() < DIFF_ROWS_SHOWN_MAX) {
       shown.add(
           table
               + " "

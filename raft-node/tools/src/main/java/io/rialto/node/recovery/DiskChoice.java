@@ -1,9 +1,9 @@
 package io.rialto.node.recovery;
 
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Identity;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Identity;
 import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package io.rialto.node.recovery;
 
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.DirectoryMark;
+import io.rialto.node.directory.NodeFiles;
+import io.rialto.node.main.ReplicaMachine;
 import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
-import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.offline.Scratch;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.NodeFiles;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.store.PrivateFiles;

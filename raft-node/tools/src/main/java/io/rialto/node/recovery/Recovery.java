@@ -2,12 +2,12 @@ package io.rialto.node.recovery;
 
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.backup.NewIncarnation;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Identity;
+import io.rialto.node.main.ReplicaMachine;
 import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
-import io.rialto.node.offline.ReplicaMachine;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.Directories;

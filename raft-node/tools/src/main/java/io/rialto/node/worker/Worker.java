@@ -3,7 +3,7 @@ package io.rialto.node.worker;
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.files.StandardOutput;
 import io.rialto.logging.Logging;
-import io.rialto.node.MachineOption;
+import io.rialto.node.main.MachineOption;
 import io.rialto.subprocess.ParentWatch;
 import picocli.CommandLine;
 

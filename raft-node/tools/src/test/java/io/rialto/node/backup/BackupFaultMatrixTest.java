@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.directory.Identity;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.ops.Identity;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.FragileDisk;
 import io.rialto.proto.cluster.BackupRange;

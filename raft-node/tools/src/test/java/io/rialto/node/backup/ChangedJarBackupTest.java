@@ -8,12 +8,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.NodeCluster;
-import io.rialto.node.ops.Identity;
+import io.rialto.node.directory.Identity;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.PresentTerm;
-import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.ratis.RaftSettings;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;

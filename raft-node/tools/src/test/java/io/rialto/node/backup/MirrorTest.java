@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
 import io.rialto.node.InMemoryTempDir;
-import io.rialto.node.objects.FolderStore;
-import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.archive.objects.FolderStore;
+import io.rialto.node.archive.objects.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

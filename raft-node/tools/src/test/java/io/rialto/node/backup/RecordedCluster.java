@@ -2,14 +2,14 @@ package io.rialto.node.backup;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.rialto.node.MachineOption;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.main.MachineOption;
 import io.rialto.node.offline.NativeCode;
-import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogPiece;
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;

@@ -4,9 +4,9 @@ import static io.rialto.node.backup.RecordedCluster.TRADING;
 
 import com.google.common.hash.Hashing;
 import io.rialto.node.ReleasedData;
+import io.rialto.node.archive.objects.FolderStore;
+import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.objects.FolderStore;
-import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.store.FragileDisk;
 import java.io.IOException;
 import java.nio.file.Files;

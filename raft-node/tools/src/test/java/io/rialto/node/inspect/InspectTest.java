@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Identity;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Board;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StateStore;
 import io.rialto.proto.calls.MakeTransferRequest;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.FreePorts;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.trading.Command;

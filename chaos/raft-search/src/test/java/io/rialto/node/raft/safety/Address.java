@@ -1,8 +1,8 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.FreePorts;
-import io.rialto.node.ops.AddressException;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.AddressException;
+import io.rialto.node.member.Member;
 import java.util.concurrent.Semaphore;
 
 /**

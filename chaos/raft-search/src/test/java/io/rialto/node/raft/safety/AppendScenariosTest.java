@@ -3,7 +3,7 @@ package io.rialto.node.raft.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -3,9 +3,9 @@ package io.rialto.node.raft.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.directory.Floor;
 import io.rialto.node.offline.NodeDisk;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.Floor;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.ratis.LogSegment;
 import java.io.IOException;
 import java.time.Duration;

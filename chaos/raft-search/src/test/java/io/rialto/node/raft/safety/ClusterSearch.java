@@ -1,7 +1,7 @@
 package io.rialto.node.raft.safety;
 
 import com.google.common.base.Stopwatch;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Path;

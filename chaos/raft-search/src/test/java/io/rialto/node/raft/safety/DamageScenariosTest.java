@@ -3,7 +3,7 @@ package io.rialto.node.raft.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
 import org.junit.jupiter.api.Tag;

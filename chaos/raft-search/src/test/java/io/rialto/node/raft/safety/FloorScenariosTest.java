@@ -2,7 +2,7 @@ package io.rialto.node.raft.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Floor;
+import io.rialto.node.directory.Floor;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.rialto.node.raft.safety;
 import com.google.common.primitives.Bytes;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Entry;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.raft.ratis.SegmentScan;
 import io.rialto.node.raft.ratis.StoredReplica;

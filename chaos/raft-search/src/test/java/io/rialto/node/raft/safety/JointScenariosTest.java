@@ -2,7 +2,7 @@ package io.rialto.node.raft.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.membership.MemberChanges;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

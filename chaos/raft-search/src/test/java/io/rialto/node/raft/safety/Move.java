@@ -1,6 +1,6 @@
 package io.rialto.node.raft.safety;
 
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

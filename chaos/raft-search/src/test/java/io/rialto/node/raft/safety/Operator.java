@@ -1,7 +1,7 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.client.sdk.RialtoClient;
-import io.rialto.node.ops.ExitCode;
+import io.rialto.node.process.ExitCode;
 import io.rialto.proto.cluster.ScrubReply;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
-import io.rialto.node.bootstrap.JoinRecord;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.Transport;
+import io.rialto.node.cluster.bootstrap.JoinRecord;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.transport.Transport;
 import io.rialto.proto.cluster.AnnounceFloorReply;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.NodeFloor;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft.safety;
 
-import io.rialto.node.ops.Member;
-import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.member.Member;
+import io.rialto.node.raft.Configuration;
 import io.rialto.proto.log.LogEntry;
 import java.util.ArrayList;
 import java.util.List;

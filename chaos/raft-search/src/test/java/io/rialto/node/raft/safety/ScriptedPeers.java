@@ -1,8 +1,8 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;

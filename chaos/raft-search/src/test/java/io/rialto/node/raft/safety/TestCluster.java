@@ -1,15 +1,15 @@
 package io.rialto.node.raft.safety;
 
+import io.rialto.node.directory.Floor;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AccountReader;
-import io.rialto.node.ops.Floor;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.PresentTerm;
-import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.server.RaftNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

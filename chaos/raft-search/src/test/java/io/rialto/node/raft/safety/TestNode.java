@@ -1,19 +1,19 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.FreePorts;
+import io.rialto.node.directory.Floor;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.Floor;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.Transport;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.process.ExitCode;
 import io.rialto.node.raft.InProcessCluster;
-import io.rialto.node.raft.RaftNode;
-import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.ratis.RaftPort;
+import io.rialto.node.raft.ratis.RaftSettings;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.raft.server.RaftNode;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -6,19 +6,20 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.rialto.node.access.Identity;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.policy.Policy.Route;
-import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.ingress.call.Policy.Route;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Origin;
-import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.transport.Origin;
+import io.rialto.node.transport.Transport;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.shape.SecretText;
 import java.net.SocketAddress;
@@ -68,7 +69,7 @@ public final class Authentication {
   private final LoginActivityRecorder notes;
   private final Refusals refusals;
   private final Executor callThreads;
-  private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
+  private final Semaphore waiting = new Semaphore(IngressLimits.READS_WAITING_MAX);
 
   /**
    * @param callThreads on which calls begin whose log-in had to be waited for
@@ -165,7 +166,7 @@ public final class Authentication {
     }
     Deferred<Q> deferred = new Deferred<>();
     wait.get()
-        .orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .orTimeout(IngressLimits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .whenCompleteAsync(
             (value, failure) -> {
               waiting.release();

@@ -8,7 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.sequencer.ChangeAttempt;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;

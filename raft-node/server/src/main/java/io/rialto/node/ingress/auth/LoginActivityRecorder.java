@@ -65,7 +65,7 @@ public final class LoginActivityRecorder {
    *
    * @param user empty for a name that no user has
    */
-  synchronized void refused(String user) {
+  public synchronized void refused(String user) {
     if (refused.isEmpty()) {
       CompletableFuture.delayedExecutor(LOG_INS_REFUSED_MILLIS, TimeUnit.MILLISECONDS)
           .execute(this::noteRefused);

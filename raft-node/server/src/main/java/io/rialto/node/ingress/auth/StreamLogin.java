@@ -1,7 +1,8 @@
 package io.rialto.node.ingress.auth;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.access.Identity;
+import io.rialto.node.clock.NodeClock;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -14,7 +15,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StreamLogin {
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.LOG_IN_LOOK_MILLIS);
+  private static final long LOOK_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(IngressLimits.LOG_IN_LOOK_MILLIS);
 
   private final ReplicatedMachine machine;
   private final NodeClock clock;

@@ -1,6 +1,5 @@
 /**
- * Authentication and user administration: finds out who makes a call, verifies passwords, codes and
- * certificates, and turns changes of users into operations for the log.
+ * Authentication: finds out who makes a call.
  *
  * <p>An unauthorized call is refused before the node queues anything, hashes a password, looks up a
  * quote or writes to the log. There is one exception. A node on an empty directory sends a read
@@ -12,11 +11,5 @@
  * through states in which anyone was an administrator. It trusts none of them until it has caught
  * up with a leader. So that a cluster without authentication stays readable without a leader, a
  * node whose own log never enables it still serves stale reads, dumps and watches.
- *
- * <p>Only an administrator's login can read students' names and numbers. {@code RosterPrivacyTest}
- * checks every gRPC method for them, and {@code ConsolePrivacyTest} every route of the console.
- *
- * <p>Passwords are Argon2id hashes (19 MiB, 2 iterations, 1 lane). To spare the leader's CPU, a
- * follower computes them, one at a time and with a bounded queue.
  */
 package io.rialto.node.ingress.auth;

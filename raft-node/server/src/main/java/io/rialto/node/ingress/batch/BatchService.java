@@ -7,8 +7,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.batch.BatchedRequest;
 import io.rialto.proto.batch.BatchedResult;
@@ -65,8 +65,8 @@ public final class BatchService implements BindableService {
   }
 
   private Optional<String> fault(CallBatch batch) {
-    if (batch.getCallsCount() < 1 || batch.getCallsCount() > Limits.BATCHED_CALLS_MAX) {
-      return Optional.of("a batch must have 1 to " + Limits.BATCHED_CALLS_MAX + " calls");
+    if (batch.getCallsCount() < 1 || batch.getCallsCount() > IngressLimits.BATCHED_CALLS_MAX) {
+      return Optional.of("a batch must have 1 to " + IngressLimits.BATCHED_CALLS_MAX + " calls");
     }
     return batch.getCallsList().stream().allMatch(call -> handlers.containsKey(call.getMethod()))
         ? Optional.empty()

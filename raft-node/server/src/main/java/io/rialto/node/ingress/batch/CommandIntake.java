@@ -1,6 +1,6 @@
 package io.rialto.node.ingress.batch;
 
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.access.Identity;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.trading.ExecuteRequest;

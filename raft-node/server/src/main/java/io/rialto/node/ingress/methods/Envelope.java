@@ -3,7 +3,7 @@ package io.rialto.node.ingress.methods;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.TradingGrpc;
 import java.io.InputStream;

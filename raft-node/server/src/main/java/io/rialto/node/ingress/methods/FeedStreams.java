@@ -6,7 +6,7 @@ import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.rialto.node.application.DeclaredService;
-import io.rialto.node.ingress.policy.CallSlots;
+import io.rialto.node.ingress.call.CallSlots;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.TradingGrpc;
 import java.io.InputStream;

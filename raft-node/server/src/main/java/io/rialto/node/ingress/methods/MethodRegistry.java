@@ -11,7 +11,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.rialto.node.application.DeclaredService;
-import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.ingress.policy.UnparsedMessages;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.TradingGrpc;

@@ -6,7 +6,7 @@ import com.google.rpc.ErrorInfo;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.call.Failures;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.FormatRefusal;

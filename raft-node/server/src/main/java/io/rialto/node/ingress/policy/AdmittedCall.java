@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.sequencer.Refusal;
 import java.util.function.Function;
 

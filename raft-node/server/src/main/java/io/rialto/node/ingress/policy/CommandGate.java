@@ -1,13 +1,14 @@
 package io.rialto.node.ingress.policy;
 
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.clock.NodeClock;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;

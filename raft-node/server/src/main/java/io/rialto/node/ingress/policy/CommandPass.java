@@ -1,7 +1,10 @@
 package io.rialto.node.ingress.policy;
 
 import io.grpc.ServerCall;
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.access.Identity;
+import io.rialto.node.ingress.call.CallSlots;
+import io.rialto.node.ingress.call.LargeReplies;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.proto.trading.Reply;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.rialto.node.ingress.policy;
 
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.access.Identity;
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.machine.chassis.Tier;
-import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;

@@ -7,7 +7,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.ingress.call.Backlog;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,8 @@ public final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /** No event tells a watch that there is room again: it has to ask. */
   @Override
   public boolean isReady() {
-    return super.isReady() && (!isWatch || backlog.hasRoomBelow(Limits.UNSENT_READ_BYTES_MAX));
+    return super.isReady()
+        && (!isWatch || backlog.hasRoomBelow(IngressLimits.UNSENT_READ_BYTES_MAX));
   }
 
   @Override

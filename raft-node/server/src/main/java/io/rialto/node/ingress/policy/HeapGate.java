@@ -1,10 +1,10 @@
 package io.rialto.node.ingress.policy;
 
 import io.rialto.node.application.HeapShare;
+import io.rialto.node.clock.NodeClock;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Refusal;
@@ -33,7 +33,7 @@ public final class HeapGate {
   private static final HeapShare<SessionCommand> REPLIES =
       new HeapShare<>(
           "retained replies",
-          Limits.REPLIES_HEAP_PERCENT,
+          IngressLimits.REPLIES_HEAP_PERCENT,
           Standing::replyIndexBytes,
           sent ->
               sent.getSequence() - sent.getLowestUnanswered() >= ChassisLimits.SESSION_REPLIES_SURE,

@@ -1,7 +1,7 @@
 package io.rialto.node.ingress.policy;
 
 import io.grpc.MethodDescriptor;
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.access.Identity;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Request;
 import io.rialto.proto.access.AccessGrpc;

@@ -1,25 +1,29 @@
 package io.rialto.node.ingress.policy;
 
-import static io.rialto.node.ingress.policy.Policy.Audience.ADMINISTRATOR;
-import static io.rialto.node.ingress.policy.Policy.Audience.ANYONE;
-import static io.rialto.node.ingress.policy.Policy.Audience.NODE;
-import static io.rialto.node.ingress.policy.Policy.Audience.OPERATOR;
-import static io.rialto.node.ingress.policy.Policy.Audience.OWNER;
-import static io.rialto.node.ingress.policy.Policy.Audience.PUBLIC;
-import static io.rialto.node.ingress.policy.Policy.Audience.SIGN_UP;
-import static io.rialto.node.ingress.policy.Policy.Audience.USER;
-import static io.rialto.node.ingress.policy.Policy.Audience.VIEWER;
-import static io.rialto.node.ingress.policy.Policy.Route.BY_CONSISTENCY;
-import static io.rialto.node.ingress.policy.Policy.Route.LEADER;
-import static io.rialto.node.ingress.policy.Policy.Route.LOCAL;
-import static io.rialto.node.ingress.policy.Policy.Route.REPLICA;
+import static io.rialto.node.ingress.call.Policy.Audience.ADMINISTRATOR;
+import static io.rialto.node.ingress.call.Policy.Audience.ANYONE;
+import static io.rialto.node.ingress.call.Policy.Audience.NODE;
+import static io.rialto.node.ingress.call.Policy.Audience.OPERATOR;
+import static io.rialto.node.ingress.call.Policy.Audience.OWNER;
+import static io.rialto.node.ingress.call.Policy.Audience.PUBLIC;
+import static io.rialto.node.ingress.call.Policy.Audience.SIGN_UP;
+import static io.rialto.node.ingress.call.Policy.Audience.USER;
+import static io.rialto.node.ingress.call.Policy.Audience.VIEWER;
+import static io.rialto.node.ingress.call.Policy.Route.BY_CONSISTENCY;
+import static io.rialto.node.ingress.call.Policy.Route.LEADER;
+import static io.rialto.node.ingress.call.Policy.Route.LOCAL;
+import static io.rialto.node.ingress.call.Policy.Route.REPLICA;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
-import io.rialto.node.ingress.policy.Policy.Audience;
-import io.rialto.node.ingress.policy.Policy.Route;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.ingress.call.Policy;
+import io.rialto.node.ingress.call.Policy.Audience;
+import io.rialto.node.ingress.call.Policy.Route;
+import io.rialto.node.ingress.reads.ReadLimits;
+import io.rialto.node.sequencer.SequencerLimits;
+import io.rialto.node.transport.TransportLimits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.access.InvitationsGrpc;
@@ -38,16 +42,16 @@ import java.util.Map;
 /**
  * The policy of every gRPC method of a node; docs/reference/limits.md shows it.
  *
- * <p>A caller's share of the reads adds up to less than {@link Limits#READS_WAITING_MAX}, and that
- * of dumps to less than {@link Limits#SCANS_MAX}.
+ * <p>A caller's share of the reads adds up to less than {@link IngressLimits#READS_WAITING_MAX},
+ * and that of dumps to less than {@link ReadLimits#SCANS_MAX}.
  */
 final class PolicyTable {
   private static final int SMALL = 16 * 1024;
   private static final int MEDIUM = 64 * 1024;
-  private static final int LARGE = Limits.MESSAGE_BYTES_MAX;
+  private static final int LARGE = TransportLimits.MESSAGE_BYTES_MAX;
 
   /** A backup names every file that it holds already. */
-  private static final int FILE_LIST = Limits.MESSAGE_BYTES_RECEIVED_MAX;
+  private static final int FILE_LIST = TransportLimits.MESSAGE_BYTES_RECEIVED_MAX;
 
   private static final Map<String, Policy> ROWS = new LinkedHashMap<>();
 
@@ -90,7 +94,12 @@ final class PolicyTable {
     row(LoginLinksGrpc.getCreateLoginLinkMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
     row(LoginLinksGrpc.getUseLoginLinkMethod(), ANYONE, LEADER, SMALL, 256, 32);
     row(RosterGrpc.getListStudentsMethod(), ADMINISTRATOR, LEADER, SMALL, 16);
-    row(RosterGrpc.getPutStudentsMethod(), ADMINISTRATOR, LEADER, Limits.STUDENTS_BYTES_MAX, 16);
+    row(
+        RosterGrpc.getPutStudentsMethod(),
+        ADMINISTRATOR,
+        LEADER,
+        SequencerLimits.STUDENTS_BYTES_MAX,
+        16);
     row(RosterGrpc.getMakeCardsMethod(), ADMINISTRATOR, LEADER, SMALL, 16);
     row(RosterGrpc.getRevokeCardsMethod(), ADMINISTRATOR, LEADER, SMALL, 16);
     row(ArchiveGrpc.getSetArchiveMethod(), ADMINISTRATOR, LEADER, SMALL, 2);

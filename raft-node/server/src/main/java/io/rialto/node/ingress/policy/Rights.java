@@ -1,7 +1,7 @@
 package io.rialto.node.ingress.policy;
 
-import io.rialto.node.ingress.auth.Identity;
-import io.rialto.node.ingress.policy.Policy.Audience;
+import io.rialto.node.access.Identity;
+import io.rialto.node.ingress.call.Policy.Audience;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;

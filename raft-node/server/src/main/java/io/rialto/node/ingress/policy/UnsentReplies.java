@@ -4,7 +4,8 @@ import io.grpc.Attributes;
 import io.grpc.ServerTransportFilter;
 import io.netty.channel.Channel;
 import io.rialto.metrics.GrpcConnections;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.ingress.call.Backlog;
+import io.rialto.node.ingress.call.IngressLimits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import java.util.function.LongSupplier;
  * queues them in direct memory, without a limit.
  *
  * <p>Each connection has a {@link Backlog}, which its {@link CountedCall}s keep up to date. While a
- * connection has used its share, {@link LargeReplies} are refused and its watches are held back.
+ * connection has used its share, {@code LargeReplies} are refused and its watches are held back.
  * Other replies always go. If they add up to too much, or if readers stall, this class closes
  * connections: nothing else takes a queued reply back. Their clients retry as after any lost
  * connection. Thread-safe.
@@ -64,14 +65,14 @@ public final class UnsentReplies extends ServerTransportFilter {
 
   /** To be called regularly. A few slow readers are left alone. */
   public void dropStalled() {
-    if (bytes() > Limits.STALLED_BYTES_MAX) {
-      dropDownTo(Limits.STALLED_BYTES_MAX, Limits.REPLY_STALL_MILLIS);
+    if (bytes() > IngressLimits.STALLED_BYTES_MAX) {
+      dropDownTo(IngressLimits.STALLED_BYTES_MAX, IngressLimits.REPLY_STALL_MILLIS);
     }
   }
 
   private void dropLargestIfFull() {
-    if (bytes() > Limits.UNSENT_BYTES_MAX) {
-      dropDownTo(Limits.UNSENT_BYTES_MAX, 0);
+    if (bytes() > IngressLimits.UNSENT_BYTES_MAX) {
+      dropDownTo(IngressLimits.UNSENT_BYTES_MAX, 0);
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.application.ApplicationAdapter.NamedDump;
+import io.rialto.node.application.AuditXml;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.archive.AuditHistory;
@@ -12,7 +13,6 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.Tier;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.shape.DurationText;
@@ -42,7 +42,7 @@ public final class AuditDump {
   private final long upToIndex;
   private final Readiness readiness;
   private final ServerCallStreamObserver<DumpLogChunk> out;
-  private final StringBuilder text = new StringBuilder(Limits.DUMP_CHUNK_BYTES);
+  private final StringBuilder text = new StringBuilder(ReadLimits.DUMP_CHUNK_BYTES);
   private final AuditXml xml = new AuditXml(text);
   private boolean stopped;
   private long heartbeatNanos = System.nanoTime();
@@ -111,7 +111,8 @@ public final class AuditDump {
   private void dump(long fromIndex, long limitedBefore) {
     String user = request.getUser();
     long count =
-        Math.min(Integer.toUnsignedLong(request.getLatestEntries()), Limits.DUMP_PAGE_ENTRIES_MAX);
+        Math.min(
+            Integer.toUnsignedLong(request.getLatestEntries()), ReadLimits.DUMP_PAGE_ENTRIES_MAX);
     boolean isPage = !user.isEmpty() && count > 0;
     long end = isPage && request.getWithoutQuotes() ? endBeforeQuotes(fromIndex) : upToIndex;
     long page = isPage ? history.pageStart(user, fromIndex, end, (int) count) : 0;
@@ -155,7 +156,7 @@ public final class AuditDump {
     long first = Math.max(fromIndex, history.firstLocalIndex());
     long end = upToIndex + 1;
     for (int skipped = 0;
-        skipped < Limits.DUMP_SKIPPED_ENTRIES_MAX && end > first;
+        skipped < ReadLimits.DUMP_SKIPPED_ENTRIES_MAX && end > first;
         skipped += SKIP_ENTRIES) {
       Deque<Long> entries =
           AuditReader.latestEntriesOf(view, request.getUser(), first, end - 1, SKIP_ENTRIES);
@@ -197,7 +198,7 @@ public final class AuditDump {
     } else {
       adapter.dump(block, request, xml);
     }
-    if (text.length() >= Limits.DUMP_CHUNK_BYTES) {
+    if (text.length() >= ReadLimits.DUMP_CHUNK_BYTES) {
       stopped = !send();
     }
     return !stopped;
@@ -207,11 +208,11 @@ public final class AuditDump {
     // Everything in the document is ASCII, so characters are bytes.
     ByteString bytes = ByteString.copyFrom(text.toString(), StandardCharsets.US_ASCII);
     text.setLength(0);
-    for (int from = 0; from < bytes.size(); from += Limits.DUMP_CHUNK_BYTES) {
+    for (int from = 0; from < bytes.size(); from += ReadLimits.DUMP_CHUNK_BYTES) {
       if (!readiness.await()) {
         return false;
       }
-      int to = Math.min(bytes.size(), from + Limits.DUMP_CHUNK_BYTES);
+      int to = Math.min(bytes.size(), from + ReadLimits.DUMP_CHUNK_BYTES);
       out.onNext(DumpLogChunk.newBuilder().setXml(bytes.substring(from, to)).build());
     }
     return true;

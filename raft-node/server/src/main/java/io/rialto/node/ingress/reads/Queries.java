@@ -4,20 +4,19 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.rialto.machine.Rejection;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.application.AskedQuery;
 import io.rialto.node.application.Prefetched;
 import io.rialto.node.archive.Archive;
-import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.auth.Authentication;
-import io.rialto.node.ingress.auth.Identity;
-import io.rialto.node.ingress.policy.LargeReplies;
+import io.rialto.node.ingress.call.Failures;
+import io.rialto.node.ingress.call.LargeReplies;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.CallFigures;
@@ -132,7 +131,8 @@ final class Queries {
     Query(QueryRequest request) {
       this.request = request;
       waitMillis =
-          Math.min(Integer.toUnsignedLong(request.getWaitMillis()), Limits.QUERY_WAIT_MILLIS_MAX);
+          Math.min(
+              Integer.toUnsignedLong(request.getWaitMillis()), ReadLimits.QUERY_WAIT_MILLIS_MAX);
       endOfWait = Deadline.after(waitMillis, TimeUnit.MILLISECONDS);
     }
 
@@ -148,11 +148,12 @@ final class Queries {
      */
     private long limitMillis() {
       if (deadline == null || !isCustom) {
-        return Limits.QUERY_MILLIS_MAX;
+        return ReadLimits.QUERY_MILLIS_MAX;
       }
       long leftMillis = deadline.timeRemaining(TimeUnit.MILLISECONDS) - DEADLINE_MARGIN_MILLIS;
       return Math.min(
-          Limits.QUERY_MILLIS_MAX, Math.max(Limits.QUERY_MILLIS_SURE - waitMillis, leftMillis));
+          ReadLimits.QUERY_MILLIS_MAX,
+          Math.max(ReadLimits.QUERY_MILLIS_SURE - waitMillis, leftMillis));
     }
 
     CompletableFuture<QueryReply> holdIfAwaiting(WaitingQueries.Run first) {

@@ -1,6 +1,6 @@
 package io.rialto.node.ingress.reads;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.ingress.call.IngressLimits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.proto.trading.MachineCall;
@@ -34,11 +34,11 @@ public final class QueryThreads implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(ReadThreads.named("rialto-query-watch"));
   private final ThreadPoolExecutor pool =
       new ThreadPoolExecutor(
-          Limits.READ_THREADS,
-          Limits.READ_THREADS + SLOW_QUERIES_MAX,
+          ReadLimits.READ_THREADS,
+          ReadLimits.READ_THREADS + SLOW_QUERIES_MAX,
           30,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(Limits.READS_WAITING_MAX),
+          new ArrayBlockingQueue<>(IngressLimits.READS_WAITING_MAX),
           ReadThreads.named("rialto-query"));
   private final FairQueue queue = new FairQueue(pool);
 
@@ -66,8 +66,9 @@ public final class QueryThreads implements AutoCloseable {
   }
 
   private void look() {
-    long slow = running.stream().filter(query -> query.ranFor(Limits.QUERY_SLOW_MILLIS)).count();
-    pool.setCorePoolSize(Limits.READ_THREADS + (int) Math.min(slow, SLOW_QUERIES_MAX));
+    long slow =
+        running.stream().filter(query -> query.ranFor(ReadLimits.QUERY_SLOW_MILLIS)).count();
+    pool.setCorePoolSize(ReadLimits.READ_THREADS + (int) Math.min(slow, SLOW_QUERIES_MAX));
     running.stream().filter(query -> query.ranFor(query.limitMillis)).forEach(Query::giveUp);
   }
 
@@ -97,7 +98,7 @@ public final class QueryThreads implements AutoCloseable {
     public void run() {
       if (hasTwinOlderThan(limitMillis)) {
         giveUp();
-      } else if (hasTwinOlderThan(Limits.QUERY_SLOW_MILLIS)) {
+      } else if (hasTwinOlderThan(ReadLimits.QUERY_SLOW_MILLIS)) {
         answer.completeExceptionally(
             new RefusedException(Refusal.overloaded("the same query is still running")));
       } else {

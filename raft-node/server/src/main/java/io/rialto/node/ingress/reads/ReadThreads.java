@@ -1,6 +1,7 @@
 package io.rialto.node.ingress.reads;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.process.Schedulers;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
@@ -14,9 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class ReadThreads implements AutoCloseable {
   private final ThreadPoolExecutor points =
-      pool("rialto-read", Limits.READ_THREADS, Limits.READS_WAITING_MAX);
+      pool("rialto-read", ReadLimits.READ_THREADS, IngressLimits.READS_WAITING_MAX);
   private final ThreadPoolExecutor scans =
-      pool("rialto-scan", Limits.SCANS_MAX, Limits.SCANS_WAITING_MAX);
+      pool("rialto-scan", ReadLimits.SCANS_MAX, ReadLimits.SCANS_WAITING_MAX);
   private final FairQueue pointQueue = new FairQueue(points);
   private final FairQueue scanQueue = new FairQueue(scans);
 
@@ -58,8 +59,8 @@ public final class ReadThreads implements AutoCloseable {
     scans.shutdownNow();
     try {
       // A scan that still ran would read a state that is closed next.
-      scans.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
-      points.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      scans.awaitTermination(Schedulers.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      points.awaitTermination(Schedulers.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

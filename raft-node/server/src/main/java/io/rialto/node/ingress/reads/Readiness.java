@@ -2,7 +2,7 @@ package io.rialto.node.ingress.reads;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.application.WatchLimits;
 import io.rialto.node.sequencer.Refusal;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -31,7 +31,7 @@ public final class Readiness {
 
   /** True once the call takes more; false if it is over, or its reader has stalled for too long. */
   public boolean await() {
-    return await(() -> Limits.SCAN_STALL_MILLIS_MAX);
+    return await(() -> ReadLimits.SCAN_STALL_MILLIS_MAX);
   }
 
   /** The same with another limit for a stall, which may change meanwhile. */
@@ -46,7 +46,7 @@ public final class Readiness {
       }
       try {
         // A watch that is held back for the sake of other calls gets no event.
-        wait(Math.min(leftMillis, Limits.WATCH_PAUSE_MILLIS));
+        wait(Math.min(leftMillis, WatchLimits.WATCH_PAUSE_MILLIS));
       } catch (InterruptedException stopping) {
         Thread.currentThread().interrupt();
         return false;

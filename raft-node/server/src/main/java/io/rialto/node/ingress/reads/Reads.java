@@ -5,16 +5,16 @@ import com.google.protobuf.MessageLite;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
 import io.rialto.node.application.StateReads;
 import io.rialto.node.archive.Archive;
-import io.rialto.node.ingress.Failures;
+import io.rialto.node.clock.NodeClock;
 import io.rialto.node.ingress.auth.Authentication;
-import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
-import io.rialto.node.ingress.policy.LargeReplies;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ingress.call.Failures;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.ingress.call.LargeReplies;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
@@ -48,7 +48,7 @@ public final class Reads implements StateReads {
   private final Supplier<CompletableFuture<BarrierReply>> leaderBarrier;
   private final ReadThreads threads;
   private final Queries queries;
-  private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
+  private final Semaphore waiting = new Semaphore(IngressLimits.READS_WAITING_MAX);
 
   public Reads(
       ReplicatedMachine machine,
@@ -208,7 +208,8 @@ public final class Reads implements StateReads {
                         barrier.getClusterLife() == machine.standing().clusterLife()
                             ? machine
                                 .whenApplied(barrier.getLogIndex())
-                                .orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                                .orTimeout(
+                                    IngressLimits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
                             : refused(
                                 Refusal.unavailable(
                                     "this read replica has not caught up with the leader"))));
@@ -258,13 +259,14 @@ public final class Reads implements StateReads {
                     ended -> applied.completeExceptionally(new TimeoutException()), Runnable::run);
           }
           // Its failure also makes the machine forget that somebody waits.
-          return applied.orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+          return applied.orTimeout(IngressLimits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
         });
   }
 
   private CompletableFuture<Void> bounded(Supplier<CompletableFuture<Void>> wait) {
     if (!waiting.tryAcquire()) {
-      return refused(Refusal.overloaded(Limits.READS_WAITING_MAX + " reads wait on this node"));
+      return refused(
+          Refusal.overloaded(IngressLimits.READS_WAITING_MAX + " reads wait on this node"));
     }
     return wait.get().whenComplete((ignored, failure) -> waiting.release());
   }

@@ -1,11 +1,10 @@
 package io.rialto.node.ingress.reads;
 
 import io.grpc.Context;
-import io.rialto.node.ingress.policy.CallSlots;
+import io.rialto.node.ingress.call.CallSlots;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.proto.trading.QueryReply;
@@ -40,7 +39,7 @@ final class WaitingQueries {
   record Run(QueryReply reply, List<String> awaited) {}
 
   private final CallSlots slots =
-      new CallSlots(Limits.EVENT_POLLS_MAX, Limits.EVENT_POLLS_PER_USER_MAX);
+      new CallSlots(ReadLimits.EVENT_POLLS_MAX, ReadLimits.EVENT_POLLS_PER_USER_MAX);
 
   // Guarded by this.
   private final Map<ByteBuffer, Set<Query>> byPrefix = new HashMap<>();
@@ -89,7 +88,7 @@ final class WaitingQueries {
               new Refusal(
                   ResultCode.OVERLOADED,
                   "too many queries wait for a change",
-                  Limits.RETRY_EVENT_POLL_MILLIS,
+                  ReadLimits.RETRY_EVENT_POLL_MILLIS,
                   null,
                   0)));
     }

@@ -2,12 +2,14 @@ package io.rialto.node.ingress.watch;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.access.Identity;
 import io.rialto.node.application.ApplicationAdapter;
-import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.application.WatchLimits;
+import io.rialto.node.application.WatchReplies;
+import io.rialto.node.application.WatchView;
+import io.rialto.node.ingress.call.Failures;
 import io.rialto.node.ingress.reads.ReadCaller;
 import io.rialto.node.ingress.reads.Readiness;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
@@ -27,7 +29,8 @@ import java.util.function.LongSupplier;
  * were too slow for is found out anew. One thread at a time.
  */
 final class Watcher {
-  private static final long SIGN_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.WATCH_SIGN_MILLIS);
+  private static final long SIGN_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(WatchLimits.WATCH_SIGN_MILLIS);
 
   /** Whose accounts; nobody's name means everybody's. */
   private final Set<String> users;
@@ -94,9 +97,11 @@ final class Watcher {
     if (wantsEverything(look)) {
       return users.isEmpty();
     }
-    return look.logIndex() - index > Limits.WATCH_AT_ONCE_MAX
+    return look.logIndex() - index > WatchLimits.WATCH_AT_ONCE_MAX
         || (users.isEmpty()
-            && news(look).map(changed -> changed.count() > Limits.WATCH_AT_ONCE_MAX).orElse(true));
+            && news(look)
+                .map(changed -> changed.count() > WatchLimits.WATCH_AT_ONCE_MAX)
+                .orElse(true));
   }
 
   /** Sends what is new, no faster than it is read; the thread may have to wait. */
@@ -115,7 +120,7 @@ final class Watcher {
     BooleanSupplier fits =
         () ->
             parts.stream().mapToLong(WatchReply::getSerializedSize).sum()
-                <= Limits.WATCH_AT_ONCE_BYTES_MAX;
+                <= WatchLimits.WATCH_AT_ONCE_BYTES_MAX;
     boolean isWhole = tell(look, parts::add, fits);
     if (isWhole) {
       parts.forEach(call::onNext);

@@ -3,11 +3,14 @@ package io.rialto.node.ingress.watch;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.node.application.ApplicationAdapter;
-import io.rialto.node.ingress.Failures;
+import io.rialto.node.application.WatchLimits;
+import io.rialto.node.application.WatchView;
 import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.call.Failures;
+import io.rialto.node.ingress.call.IngressLimits;
+import io.rialto.node.ingress.reads.ReadLimits;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -34,7 +37,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Watches implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.WATCH_PAUSE_MILLIS);
+  private static final long PAUSE_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(WatchLimits.WATCH_PAUSE_MILLIS);
 
   private final ReplicatedMachine machine;
   private final ApplicationAdapter adapter;
@@ -97,7 +101,7 @@ public final class Watches implements AutoCloseable {
     if (isLooking) {
       machine
           .whenApplied(index + 1)
-          .orTimeout(Limits.WATCH_SIGN_MILLIS, TimeUnit.MILLISECONDS)
+          .orTimeout(WatchLimits.WATCH_SIGN_MILLIS, TimeUnit.MILLISECONDS)
           .whenComplete(
               (applied, none) -> {
                 long pauseNanos = begunNanos + PAUSE_NANOS - System.nanoTime();
@@ -155,7 +159,9 @@ public final class Watches implements AutoCloseable {
 
   /** A watch can be resumed, so it makes way for other scans sooner than a dump does. */
   private long stallMillisMax() {
-    return threads.isScanQueued() ? Limits.REPLY_STALL_MILLIS : Limits.SCAN_STALL_MILLIS_MAX;
+    return threads.isScanQueued()
+        ? IngressLimits.REPLY_STALL_MILLIS
+        : ReadLimits.SCAN_STALL_MILLIS_MAX;
   }
 
   private static void fail(Watcher watcher, Throwable failure) {

@@ -1,9 +1,8 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.raft.jars.TakeoverGate;
-import io.rialto.node.raft.snapshot.Upkeep;
+import io.rialto.node.statemachine.HostedMachine;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

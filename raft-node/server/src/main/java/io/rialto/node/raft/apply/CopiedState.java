@@ -1,8 +1,8 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.node.directory.DirectoryMark;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -46,10 +46,11 @@ final class CopiedState {
   /** {@code agreedIndex} is the latest one for which a majority has reported the same hash. */
   void confirmIfDue(long agreedIndex, boolean isDisputed, Standing standing) throws IOException {
     // Before storage format 7, steady time jumps over an outage, in which nobody has compared.
-    long stepMillis = Math.min(standing.steadyMillis() - steadyMillis, Limits.HASH_REPORT_MILLIS);
+    long stepMillis =
+        Math.min(standing.steadyMillis() - steadyMillis, RaftLimits.HASH_REPORT_MILLIS);
     steadyMillis = standing.steadyMillis();
     waitedMillis += Math.max(0, stepMillis);
-    boolean isUnopposed = !isDisputed && waitedMillis >= Limits.COPY_UNCONFIRMED_MILLIS;
+    boolean isUnopposed = !isDisputed && waitedMillis >= RaftLimits.COPY_UNCONFIRMED_MILLIS;
     if (isUnconfirmed && (agreedIndex >= index || isUnopposed)) {
       mark.clear();
       isUnconfirmed = false;

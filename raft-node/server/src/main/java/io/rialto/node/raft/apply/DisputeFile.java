@@ -2,7 +2,7 @@ package io.rialto.node.raft.apply;
 
 import com.google.protobuf.ByteString;
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.log.HashReport;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.directory.DirectoryMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Membership;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.HashDispute;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.proto.log.HashReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.Entry;
@@ -10,6 +9,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.proto.log.ChangeId;
 import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;

@@ -1,8 +1,8 @@
 package io.rialto.node.raft.apply;
 
 import com.google.protobuf.ByteString;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.HashDispute;
+import io.rialto.node.raft.RaftLimits;
 import io.rialto.proto.log.HashReport;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -51,7 +51,7 @@ final class HashJury {
   String hear(String node, long index, byte[] hash, byte[] own) {
     Map<String, byte[]> heard = reports.computeIfAbsent(index, ignored -> new TreeMap<>());
     boolean isNews = !Arrays.equals(heard.put(node, hash), hash);
-    if (reports.size() > Limits.HASH_INDEXES_MAX) {
+    if (reports.size() > RaftLimits.HASH_INDEXES_MAX) {
       long oldest = reports.firstKey();
       reports.remove(oldest == disputedIndex ? reports.higherKey(oldest) : oldest);
     }

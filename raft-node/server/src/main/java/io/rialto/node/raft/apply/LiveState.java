@@ -1,12 +1,11 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Finding;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.directory.Finding;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.raft.snapshot.SnapshotMaker;
 import io.rialto.node.store.Corruption;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreFigures;

@@ -1,8 +1,8 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Membership;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.ratis.RunningLog;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.ops.DamageRecord;
-import io.rialto.node.ops.Finding;
+import io.rialto.node.directory.DamageRecord;
+import io.rialto.node.directory.Finding;
 import io.rialto.node.raft.ratis.RaftSafety;
+import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StoreException;

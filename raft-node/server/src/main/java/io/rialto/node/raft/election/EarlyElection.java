@@ -1,7 +1,7 @@
 package io.rialto.node.raft.election;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LeaderLoss;
+import io.rialto.node.raft.RaftLimits;
 import io.rialto.node.raft.ratis.LeaderLines;
 import io.rialto.node.raft.ratis.RoleReport;
 import java.io.IOException;
@@ -159,7 +159,7 @@ public final class EarlyElection {
 
   private static boolean isRecent(long nanos) {
     return System.nanoTime() - nanos
-        <= TimeUnit.MILLISECONDS.toNanos(Limits.LEADER_LOSS_MILLIS_MAX);
+        <= TimeUnit.MILLISECONDS.toNanos(RaftLimits.LEADER_LOSS_MILLIS_MAX);
   }
 
   private void callIfMine() {

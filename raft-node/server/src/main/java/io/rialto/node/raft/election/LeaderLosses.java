@@ -1,7 +1,7 @@
 package io.rialto.node.raft.election;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LeaderLoss;
+import io.rialto.node.raft.RaftLimits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +53,7 @@ final class LeaderLosses {
 
   /** An old loss may have healed; who said it does not take it back. */
   private static boolean isFresh(Heard heard, long nowNanos) {
-    return nowNanos - heard.nanos() <= TimeUnit.MILLISECONDS.toNanos(Limits.LEADER_LOSS_MILLIS_MAX);
+    return nowNanos - heard.nanos()
+        <= TimeUnit.MILLISECONDS.toNanos(RaftLimits.LEADER_LOSS_MILLIS_MAX);
   }
 }

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.election;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +36,6 @@ public final class LeaderStallDetector {
     appliedIndex = applied;
     rulesCompleted = rules;
     lookedNanos = nowNanos;
-    return standstillMillis >= Limits.APPLIED_MILLIS_MAX;
+    return standstillMillis >= RaftLimits.APPLIED_MILLIS_MAX;
   }
 }

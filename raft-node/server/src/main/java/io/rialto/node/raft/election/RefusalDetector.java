@@ -1,6 +1,7 @@
 package io.rialto.node.raft.election;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.clock.ClockLimits;
+import io.rialto.node.raft.RaftLimits;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,9 +18,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RefusalDetector {
   private static final long PAUSE_NANOS_MAX =
-      TimeUnit.MILLISECONDS.toNanos(2L * Limits.TICK_MILLIS);
+      TimeUnit.MILLISECONDS.toNanos(2L * ClockLimits.TICK_MILLIS);
   private static final long REFUSED_NANOS_MAX =
-      TimeUnit.MILLISECONDS.toNanos(Limits.REFUSED_MILLIS_MAX);
+      TimeUnit.MILLISECONDS.toNanos(RaftLimits.REFUSED_MILLIS_MAX);
 
   private boolean isRefusing;
   private long latestNanos;
@@ -32,7 +33,7 @@ public final class RefusalDetector {
   }
 
   /**
-   * Ratis has refused an entry. Returns true once for each {@link Limits#REFUSED_MILLIS_MAX} of
+   * Ratis has refused an entry. Returns true once for each {@link RaftLimits#REFUSED_MILLIS_MAX} of
    * refusals.
    *
    * @param isExpected whether the refusal has a cause that passes; the time around it does not

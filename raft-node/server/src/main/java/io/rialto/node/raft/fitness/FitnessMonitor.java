@@ -1,8 +1,8 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Problem;
-import io.rialto.node.ops.Problem.Cause;
-import io.rialto.node.ops.Problems;
+import io.rialto.node.health.Problem;
+import io.rialto.node.health.Problem.Cause;
+import io.rialto.node.health.Problems;
 import io.rialto.node.raft.election.LeaderStallDetector;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.Fitness;

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +60,7 @@ final class HandOver {
             .filter(id -> peers.isFit(id, nowNanos) && peers.wasHeardSince(id, dueNanos));
     if (askOneOf(fit, reason, nowNanos)) {
       dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(backoffMillis);
-      backoffMillis = Math.min(2 * backoffMillis, Limits.HAND_OVER_BACKOFF_MILLIS_MAX);
+      backoffMillis = Math.min(2 * backoffMillis, RaftLimits.HAND_OVER_BACKOFF_MILLIS_MAX);
     }
   }
 

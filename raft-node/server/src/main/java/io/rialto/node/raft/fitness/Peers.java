@@ -1,6 +1,6 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.clock.ClockLimits;
 import io.rialto.proto.cluster.ClockReading;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** What the other voters last said of themselves. Thread-safe. */
 final class Peers {
   private static final long RECENT_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(2 * Limits.CLOCK_READ_MILLIS);
+      TimeUnit.MILLISECONDS.toNanos(2 * ClockLimits.CLOCK_READ_MILLIS);
 
   private record Heard(ClockReading reading, boolean isCaughtUp, long nanos) {}
 

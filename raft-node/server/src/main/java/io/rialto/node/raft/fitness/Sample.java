@@ -1,6 +1,6 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 
 /**
  * One second of a node. A longer pause of the process is one sample too, so it cannot fill a
@@ -26,7 +26,7 @@ record Sample(
 
   /** Whether the log got little more than its entry of each second, and nothing looks slow. */
   boolean isIdle() {
-    return fsyncs <= 2 && !isWriting && cpuWaitMicros < Limits.SLOW_MILLIS_MIN * 1_000 / 4;
+    return fsyncs <= 2 && !isWriting && cpuWaitMicros < RaftLimits.SLOW_MILLIS_MIN * 1_000 / 4;
   }
 
   long backlog() {

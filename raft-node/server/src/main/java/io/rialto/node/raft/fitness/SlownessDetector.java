@@ -1,8 +1,8 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Problem;
-import io.rialto.node.ops.Problem.Cause;
+import io.rialto.node.health.Problem;
+import io.rialto.node.health.Problem.Cause;
+import io.rialto.node.raft.RaftLimits;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.Fitness;
 import io.rialto.proto.cluster.Speed;
@@ -52,7 +52,7 @@ final class SlownessDetector {
   /** A disk that completes no pending log write for this long hangs. */
   private static final int DISK_HUNG_SECONDS = 5;
 
-  private static final long MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(Limits.SLOW_MILLIS_MIN);
+  private static final long MICROS_MIN = TimeUnit.MILLISECONDS.toMicros(RaftLimits.SLOW_MILLIS_MIN);
 
   private final Deque<Sample> samples = new ArrayDeque<>();
   private final Window fsync = new Window();
@@ -78,7 +78,8 @@ final class SlownessDetector {
     /** Without a quorum to compare with, a node can recover but not become slow. */
     void update(OptionalLong quorumMicros, long noiseMicros) {
       peerMicros = quorumMicros.orElse(peerMicros);
-      long threshold = Math.max(MICROS_MIN, Limits.SLOW_FACTOR * Math.max(peerMicros, noiseMicros));
+      long threshold =
+          Math.max(MICROS_MIN, RaftLimits.SLOW_FACTOR * Math.max(peerMicros, noiseMicros));
       isSlow =
           isSlow
               ? own.median() >= threshold / 2
@@ -138,7 +139,7 @@ final class SlownessDetector {
             ? millicores.high()
             : Math.max(capacityMillicores, sample.millicores());
     samples.addLast(sample);
-    if (samples.size() > Limits.SLOW_WINDOW_SECONDS + 1) {
+    if (samples.size() > RaftLimits.SLOW_WINDOW_SECONDS + 1) {
       samples.removeFirst();
     }
   }
@@ -181,7 +182,7 @@ final class SlownessDetector {
 
   /** What the peers compare themselves with; empty until the window is full. */
   Optional<Speed> speed() {
-    return seconds < Limits.SLOW_WINDOW_SECONDS
+    return seconds < RaftLimits.SLOW_WINDOW_SECONDS
         ? Optional.empty()
         : Optional.of(
             Speed.newBuilder()

@@ -1,13 +1,13 @@
 package io.rialto.node.raft.fitness;
 
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import java.util.Arrays;
 
 /** The latest values of one measurement; zeros until there are enough. */
 final class Window {
   private static final int OUTLIERS = 2;
 
-  private final long[] values = new long[Limits.SLOW_WINDOW_SECONDS];
+  private final long[] values = new long[RaftLimits.SLOW_WINDOW_SECONDS];
   private int next;
 
   void add(long value) {

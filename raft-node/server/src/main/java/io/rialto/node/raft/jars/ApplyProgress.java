@@ -1,6 +1,6 @@
 package io.rialto.node.raft.jars;
 
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.store.DamagedFileException;
 import io.rialto.node.store.Directories;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.jars;
 
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.proto.cluster.JarReport;
 import java.io.IOException;
 import java.util.Collection;

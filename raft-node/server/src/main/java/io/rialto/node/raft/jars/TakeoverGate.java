@@ -1,16 +1,16 @@
 package io.rialto.node.raft.jars;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.clock.NodeClock;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.NodeClock;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.statemachine.HostedMachine;
+import io.rialto.node.statemachine.Takeovers;
 import io.rialto.proto.cluster.JarReport;
 import io.rialto.proto.cluster.JarTakeover;
 import java.io.IOException;

@@ -1,8 +1,9 @@
 package io.rialto.node.raft.membership;
 
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.TakenId;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.member.TakenId;
+import io.rialto.node.raft.Configuration;
 import io.rialto.node.raft.EngineOrders;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,10 @@
 package io.rialto.node.raft.membership;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.raft.Configuration;
 import io.rialto.node.raft.EngineOrders;
+import io.rialto.node.raft.RaftLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +72,9 @@ public final class ReplicaChanges {
       if (now.getCurrentPeers().contains(peer)) {
         throw new IOException(replica.id() + " is a voter");
       }
-      if (replicas.size() >= Limits.READ_REPLICAS_MAX) {
+      if (replicas.size() >= RaftLimits.READ_REPLICAS_MAX) {
         throw new IOException(
-            "a cluster has at most " + Limits.READ_REPLICAS_MAX + " read replicas");
+            "a cluster has at most " + RaftLimits.READ_REPLICAS_MAX + " read replicas");
       }
       replicas.add(peer);
       return trial

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.noop;
 
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroup;

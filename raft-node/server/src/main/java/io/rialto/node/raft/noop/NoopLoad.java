@@ -1,7 +1,7 @@
 package io.rialto.node.raft.noop;
 
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
+import io.rialto.node.raft.RaftLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public final class NoopLoad {
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Message entry = Message.valueOf(ByteString.copyFrom(Files.readAllBytes(Path.of(arguments[1]))));
-    int inFlight = Math.min(Integer.parseInt(arguments[2]), Limits.ENTRIES_IN_FLIGHT_MAX);
+    int inFlight = Math.min(Integer.parseInt(arguments[2]), RaftLimits.ENTRIES_IN_FLIGHT_MAX);
     AtomicLong replicated = new AtomicLong();
     RaftClient client = client(arguments[0]);
     new Thread(() -> send(client, entry, inFlight, replicated), "noop-load").start();

@@ -1,11 +1,11 @@
 package io.rialto.node.raft.noop;
 
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.ratis.MoveGossip;
 import io.rialto.node.raft.ratis.PeerAddresses;
+import io.rialto.node.raft.ratis.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

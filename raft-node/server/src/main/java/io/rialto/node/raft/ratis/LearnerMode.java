@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Membership;
-import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.member.Membership;
+import io.rialto.node.raft.Configuration;
 import io.rialto.ratis.PatchContext;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.ratis.StoredVote;

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.node.raft.ratis.floor.VoteFloor;

@@ -1,10 +1,11 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.Moves;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.member.Moves;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
+import io.rialto.node.raft.ratis.filter.RequestFilter;
 import io.rialto.proto.cluster.KnownAddresses;
 import io.rialto.proto.cluster.MemberMove;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.raft.Configuration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;

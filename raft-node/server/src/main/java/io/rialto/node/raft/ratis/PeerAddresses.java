@@ -1,6 +1,6 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Membership;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
 import io.rialto.proto.cluster.PeerLink;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,11 +1,13 @@
 package io.rialto.node.raft.ratis;
 
 import com.google.common.base.Ascii;
-import io.rialto.node.ops.CertificateFailure;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.OwnCluster;
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.OwnCluster;
+import io.rialto.node.process.Reasons;
+import io.rialto.node.raft.RaftLimits;
+import io.rialto.node.raft.ratis.filter.IncarnationCheck;
+import io.rialto.node.transport.CertificateFailure;
+import io.rialto.node.transport.TransportLimits;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -33,7 +35,7 @@ import org.apache.ratis.util.ProtoUtils;
 /**
  * Asks who listens at a peer's Raft address, on a connection that Ratis does not share.
  *
- * <p>The question is a ReadIndex request without a read, which {@link IdentityReply} answers. For
+ * <p>The question is a ReadIndex request without a read, which {@code IdentityReply} answers. For
  * one thread.
  */
 final class PeerProbe implements AutoCloseable {
@@ -80,7 +82,7 @@ final class PeerProbe implements AutoCloseable {
     return error.map(
         text ->
             Ascii.truncate(
-                text.replaceAll("\\p{Cntrl}+", " "), Limits.PEER_ERROR_LENGTH_MAX, "..."));
+                text.replaceAll("\\p{Cntrl}+", " "), RaftLimits.PEER_ERROR_LENGTH_MAX, "..."));
   }
 
   private void connect() throws UnknownHostException {
@@ -95,7 +97,8 @@ final class PeerProbe implements AutoCloseable {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(address)
             .proxyDetector(target -> null)
-            .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS_MAX);
+            .withOption(
+                ChannelOption.CONNECT_TIMEOUT_MILLIS, TransportLimits.PEER_CONNECT_MILLIS_MAX);
     channel = (tls == null ? builder.usePlaintext() : builder.sslContext(ssl)).build();
   }
 
@@ -134,14 +137,16 @@ final class PeerProbe implements AutoCloseable {
             .setReplyId(ByteString.copyFromUtf8(peer))
             .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(self.getGroupId()));
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(Limits.PEER_CHECK_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .withDeadlineAfter(RaftLimits.PEER_CHECK_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .readIndex(ReadIndexRequestProto.newBuilder().setServerRequest(header).build());
   }
 
   private static String describe(RuntimeException failure) {
     return switch (Status.fromThrowable(failure).getCode()) {
       case DEADLINE_EXCEEDED ->
-          "no answer within " + Duration.ofMillis(Limits.PEER_CHECK_MILLIS_MAX).toSeconds() + " s";
+          "no answer within "
+              + Duration.ofMillis(RaftLimits.PEER_CHECK_MILLIS_MAX).toSeconds()
+              + " s";
       case UNIMPLEMENTED -> "it is not a Raft port, and may be a client port";
       default -> {
         String reasons = Reasons.of(failure.getCause() == null ? failure : failure.getCause());

@@ -2,7 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.metrics.ConnectionLimit;
 import io.rialto.metrics.ProcessResources;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -28,8 +28,8 @@ final class RaftAcceptor extends ChannelInboundHandlerAdapter {
   }
 
   static ConnectionLimit limit(ProcessResources resources) {
-    int share = resources.sideConnections(Limits.RAFT_CONNECTIONS_MAX);
-    return new ConnectionLimit("raft", Math.max(Limits.RAFT_CONNECTIONS_MIN, share));
+    int share = resources.sideConnections(RaftLimits.RAFT_CONNECTIONS_MAX);
+    return new ConnectionLimit("raft", Math.max(RaftLimits.RAFT_CONNECTIONS_MIN, share));
   }
 
   static NettyServerBuilder install(

@@ -2,7 +2,10 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.metrics.ConnectionLimit;
 import io.rialto.metrics.ProcessResources;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.RaftLimits;
+import io.rialto.node.raft.ratis.filter.AddresseeCheck;
+import io.rialto.node.raft.ratis.filter.IdentityReply;
+import io.rialto.node.raft.ratis.filter.IncarnationCheck;
 import io.rialto.node.raft.ratis.floor.FloorGossip;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
@@ -38,7 +41,8 @@ public record RaftPort(GrpcServices.Customizer network) {
                 .customize(
                     inner
                         .customize(
-                            RaftAcceptor.install(builder, limit, Limits.RAFT_PING_SECONDS), types)
+                            RaftAcceptor.install(builder, limit, RaftLimits.RAFT_PING_SECONDS),
+                            types)
                         .intercept(safety.replies())
                         .intercept(floors)
                         .intercept(moves)

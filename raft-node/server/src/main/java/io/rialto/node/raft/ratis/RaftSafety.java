@@ -1,8 +1,8 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.ratis.floor.ChangeRecords;
 import io.rialto.node.raft.ratis.floor.LogEnd;

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.raft.ratis.filter.AddresseeCheck;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

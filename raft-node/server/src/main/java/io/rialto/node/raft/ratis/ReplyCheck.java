@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

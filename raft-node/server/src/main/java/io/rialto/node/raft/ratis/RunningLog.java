@@ -1,6 +1,6 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Reasons;
+import io.rialto.node.process.Reasons;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.store.Corruption;
 import io.rialto.node.store.Directories;

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.process.Schedulers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

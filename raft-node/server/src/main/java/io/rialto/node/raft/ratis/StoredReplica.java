@@ -1,11 +1,11 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Floor;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.Floor;
+import io.rialto.node.member.Member;
+import io.rialto.node.member.Membership;
+import io.rialto.node.raft.Configuration;
 import io.rialto.node.raft.ratis.floor.FloorMark;
 import io.rialto.node.raft.ratis.floor.LogEnd;
 import io.rialto.node.store.Directories;

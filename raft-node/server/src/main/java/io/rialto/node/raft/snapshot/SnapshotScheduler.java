@@ -1,10 +1,11 @@
 package io.rialto.node.raft.snapshot;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
+import io.rialto.node.process.Schedulers;
 import io.rialto.node.raft.EngineOrders;
 import io.rialto.node.raft.apply.MachineHost;
+import io.rialto.node.raft.apply.Upkeep;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
+import io.rialto.node.ingress.call.Refusals;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.batch.CallBatch;

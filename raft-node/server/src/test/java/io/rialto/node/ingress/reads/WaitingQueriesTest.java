@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.EntryCosts;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
@@ -152,7 +151,7 @@ class WaitingQueriesTest {
   @Test
   void aUserHasAShareWhichCallersWhoLeaveGiveBack() throws Exception {
     try (Context.CancellableContext calls = Context.current().withCancellation()) {
-      for (int i = 0; i < Limits.EVENT_POLLS_PER_USER_MAX; i++) {
+      for (int i = 0; i < ReadLimits.EVENT_POLLS_PER_USER_MAX; i++) {
         assertThat(calls.call(() -> hold("ada", run("a")))).isNotDone();
       }
       assertThat(hold("ada", run("a"))).isCompletedExceptionally();

@@ -1,6 +1,6 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.server.RaftNode;
 
 /** Lets a test flush a running node far more often than its schedule would. */
 public final class Flushes {

@@ -2,8 +2,8 @@ package io.rialto.node.raft.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LeaderLoss;
+import io.rialto.node.raft.RaftLimits;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LeaderLossesTest {
   private static final long NOW = 1_000;
   private static final long FRESH =
-      NOW + TimeUnit.MILLISECONDS.toNanos(Limits.LEADER_LOSS_MILLIS_MAX);
+      NOW + TimeUnit.MILLISECONDS.toNanos(RaftLimits.LEADER_LOSS_MILLIS_MAX);
 
   private final LeaderLosses ofThree = new LeaderLosses(() -> Set.of("n1", "n2", "n3"));
 

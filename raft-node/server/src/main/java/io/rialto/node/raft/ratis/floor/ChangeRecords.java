@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import io.rialto.node.store.Directories;
 import io.rialto.ratis.StoredConfiguration;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.rialto.node.raft.ratis.floor;
 
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
 import io.rialto.node.raft.LogDamagedException;
-import io.rialto.node.raft.ratis.AddresseeCheck;
-import io.rialto.node.raft.ratis.RequestFilter;
+import io.rialto.node.raft.ratis.filter.AddresseeCheck;
+import io.rialto.node.raft.ratis.filter.RequestFilter;
 import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.ratis.KnownFile;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.rialto.node.raft.ratis.floor;
 
-import io.rialto.node.ops.Advice;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.Floor;
+import io.rialto.node.directory.DataFile;
+import io.rialto.node.directory.DirectoryMark;
+import io.rialto.node.directory.Floor;
+import io.rialto.node.process.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,8 +1,7 @@
 package io.rialto.node.raft.ratis.floor;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.directory.DataFile;
 import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.proto.cluster.NodeFloors;
 import io.rialto.ratis.KnownFile;
@@ -26,6 +25,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Thread-safe.
  */
 final class KnownFloors {
+  /**
+   * Nodes whose announced vote floor is remembered; the oldest is dropped. Every Raft request
+   * carries them all.
+   */
+  public static final int KNOWN_FLOORS_MAX = 32;
+
   private static final Comparator<NodeFloor> NEWEST_FIRST =
       Comparator.comparing(KnownFloors::entry).reversed().thenComparing(KnownFloors::owner);
 
@@ -104,7 +109,7 @@ final class KnownFloors {
     Stream.concat(floors.stream(), more.stream())
         .sorted(NEWEST_FIRST)
         .forEachOrdered(floor -> latest.putIfAbsent(owner(floor), floor));
-    List<NodeFloor> next = latest.values().stream().limit(Limits.KNOWN_FLOORS_MAX).toList();
+    List<NodeFloor> next = latest.values().stream().limit(KNOWN_FLOORS_MAX).toList();
     if (!next.equals(floors)) {
       ByteString content = encode(next);
       file.write(withChecksum(content));

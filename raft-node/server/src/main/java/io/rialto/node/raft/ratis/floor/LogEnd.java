@@ -1,7 +1,7 @@
 package io.rialto.node.raft.ratis.floor;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

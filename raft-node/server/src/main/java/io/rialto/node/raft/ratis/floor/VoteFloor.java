@@ -1,10 +1,10 @@
 package io.rialto.node.raft.ratis.floor;
 
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
-import io.rialto.node.ops.Floor;
-import io.rialto.node.ops.Schedulers;
+import io.rialto.node.directory.DirectoryMark;
+import io.rialto.node.directory.Floor;
+import io.rialto.node.process.ExitCode;
+import io.rialto.node.process.FailStop;
+import io.rialto.node.process.Schedulers;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@
  * packages. Read it in this order:
  *
  * <ol>
- *   <li>{@code io.rialto.node.Admission} gets a starting node into its cluster.
- *   <li>{@code io.rialto.node.bootstrap.Bootstrap} holds a node without a log back until all
- *       members are empty, or until it has a floor.
+ *   <li>{@code io.rialto.node.lifecycle.Admission} gets a starting node into its cluster.
+ *   <li>{@code io.rialto.node.cluster.bootstrap.Bootstrap} holds a node without a log back until
+ *       all members are empty, or until it has a floor.
  *   <li>{@code Barrier}, beside it, is an entry that the others have committed meanwhile, and so
  *       bounds all that the node ever acknowledged.
  *   <li>{@link VoteFloor} keeps the floor of an empty start or a lost tail until the log reaches

@@ -1,11 +1,11 @@
 package io.rialto.node.raft.ratis.floor;
 
-import static io.rialto.node.raft.ratis.StampedRequests.node;
-import static io.rialto.node.raft.ratis.StampedRequests.sent;
+import static io.rialto.node.raft.ratis.filter.StampedRequests.node;
+import static io.rialto.node.raft.ratis.filter.StampedRequests.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.ops.Member;
+import io.rialto.node.member.Member;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.proto.cluster.NodeFloor;
 import java.io.IOException;

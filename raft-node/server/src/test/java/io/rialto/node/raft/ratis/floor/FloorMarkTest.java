@@ -3,7 +3,7 @@ package io.rialto.node.raft.ratis.floor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.ops.Floor;
+import io.rialto.node.directory.Floor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

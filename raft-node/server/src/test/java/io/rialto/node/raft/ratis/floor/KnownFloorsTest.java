@@ -2,7 +2,6 @@ package io.rialto.node.raft.ratis.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.NodeFloor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,11 +46,13 @@ class KnownFloorsTest {
   void beyondTheLimitTheOldestIsDropped() throws IOException {
     new KnownFloors(group)
         .add(
-            IntStream.rangeClosed(0, Limits.KNOWN_FLOORS_MAX)
+            IntStream.rangeClosed(0, KnownFloors.KNOWN_FLOORS_MAX)
                 .mapToObj(n -> floor("n" + n, "a:1", 1, n))
                 .toList());
 
-    assertThat(stored()).hasSize(Limits.KNOWN_FLOORS_MAX).doesNotContain(floor("n0", "a:1", 1, 0));
+    assertThat(stored())
+        .hasSize(KnownFloors.KNOWN_FLOORS_MAX)
+        .doesNotContain(floor("n0", "a:1", 1, 0));
   }
 
   @Test

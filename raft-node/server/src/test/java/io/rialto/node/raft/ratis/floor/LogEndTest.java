@@ -2,7 +2,7 @@ package io.rialto.node.raft.ratis.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.ops.DataFile;
+import io.rialto.node.directory.DataFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.rialto.node.ReleasedData;
-import io.rialto.node.ops.DirectoryMark;
-import io.rialto.node.ops.Floor;
+import io.rialto.node.directory.DirectoryMark;
+import io.rialto.node.directory.Floor;
 import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.ratis.StoredConfiguration;
 import java.io.IOException;
