@@ -83,6 +83,9 @@
         <include name="chaos/checker/README.md"/>
         <include name="examples/*/README.md"/>
         <include name="examples/*/src/main/protobuf/*.proto"/>
+        <include name="examples/grpc-node/*.json"/>
+        <include name="examples/grpc-node/*.ts"/>
+        <exclude name="examples/grpc-node/package-lock.json"/>
         <include name="examples/trading-bot/bot.ts"/>
         <include name="proto/src/main/protobuf/*.proto"/>
         <include name="quote-proxy/README.md"/>

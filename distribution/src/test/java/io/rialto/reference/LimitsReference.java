@@ -37,6 +37,7 @@ final class LimitsReference {
       * The limits apply to each method on each node separately. An oversized request gets `INVALID_ARGUMENT`.
       * A caller is a user or, without a login, an address. Administrators have no limit per caller, and an empty cell means that
         only the total applies.
+      * A method of `TradingCalls`, or of a custom state machine, counts as `Trading/Execute` or `Trading/Query`.
       * An API key can call only the `Trading` methods within its scope, `WhoAmI`, `Status` and the public methods.
       """;
 

@@ -9,7 +9,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.policy.Callers;
 import io.rialto.proto.access.AccessGrpc;
@@ -17,11 +19,14 @@ import io.rialto.proto.access.LogOutRequest;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.FollowEventsRequest;
+import io.rialto.proto.calls.TradingCallsGrpc;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +65,37 @@ class FollowEventsTest {
 
       follower.ingress.close();
       assertThat(endOf(resumed).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    }
+  }
+
+  @Test
+  void aReaderWithLittleRoomGetsEveryEventOnce() throws Exception {
+    // A page of these is more than gRPC buffers, so the stream has to wait after each.
+    List<String> ids = IntStream.range(0, 300).mapToObj(n -> n + "x".repeat(120)).toList();
+    var ada = TradingCallsGrpc.newFutureStub(Calls.with(node.channel, "rialto-user", "ada"));
+    for (Future<?> done :
+        ids.stream()
+            .map(
+                id ->
+                    ada.makeTransfer(
+                        transfer("deposit", id, 5).toBuilder().setMemo("m".repeat(200)).build()))
+            .toList()) {
+      done.get();
+    }
+    ManagedChannel narrow =
+        NettyChannelBuilder.forTarget(node.endpoint)
+            .usePlaintext()
+            .flowControlWindow(1_024)
+            .build();
+    try {
+      Iterator<EventPage> pages = follow(narrow, "");
+      List<String> seen = new ArrayList<>();
+      while (seen.size() < ids.size()) {
+        seen.addAll(clientIds(pages.next()));
+      }
+      assertThat(seen).containsExactlyInAnyOrderElementsOf(ids);
+    } finally {
+      narrow.shutdownNow();
     }
   }
 

@@ -196,6 +196,26 @@ class TradingMethodsTest {
   }
 
   @Test
+  void withoutALeaderOnlyAStaleReadIsAnswered() {
+    trading(channel, USER, "ada").makeTransfer(DEPOSIT);
+    String index = value(headers.get(), "rialto-log-index");
+    node.machine.elect(null, false);
+
+    assertStatus(failure(() -> cashOf(trading(channel, USER, "ada"))), UNAVAILABLE, "NOT_LEADER");
+    assertThat(
+            cashOf(
+                trading(
+                    channel,
+                    USER,
+                    "ada",
+                    "rialto-consistency",
+                    "stale",
+                    "rialto-min-log-index",
+                    index)))
+        .isEqualTo(500);
+  }
+
+  @Test
   void aUserInTheRequestIsKept() {
     trading(channel, USER, "ada").makeTransfer(DEPOSIT);
 
