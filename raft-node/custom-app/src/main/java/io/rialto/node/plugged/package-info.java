@@ -6,8 +6,5 @@
  * <p>Only {@code CustomApplication} and the classes that serve clients for it, {@code
  * PluggedAdapter} and {@code NoAccounts}, may import {@code raft}, {@code sequencer} or {@code
  * ingress}.
- *
- * <p>Do not rename this package, or a class that a rule can hold. The message of a rule's exception
- * can quote such a name, and it is part of a stored reply.
  */
 package io.rialto.node.plugged;
