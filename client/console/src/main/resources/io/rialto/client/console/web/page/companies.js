@@ -1,7 +1,6 @@
 // Companies' names and the prices that are shown beside them. These reads fetch no quote, and any node answers them, also without a leader.
 import { html } from "./lit-html.js";
 import { mayQuery, polled, query } from "./calls.js";
-import { Refused } from "./link.js";
 import { learnSource } from "./price-source.js";
 import { afterRendering, change } from "./state.js";
 import { stockOf } from "./stocks.js";
