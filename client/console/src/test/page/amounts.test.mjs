@@ -6,7 +6,14 @@ let seed = 28;
 const random = (below) => (seed = (seed * 48271) % 2147483647) % below;
 
 test("amounts are read as people type them", () => {
-  const styles = [[",", "."], [" ", ","], ["'", "."], [".", ","], ["", "."], ["", ","]];
+  const styles = [
+    [",", "."],
+    [" ", ","],
+    ["'", "."],
+    [".", ","],
+    ["", "."],
+    ["", ","],
+  ];
   for (let run = 0; run < 5000; run++) {
     const size = 1 + random(10 ** (1 + random(9)));
     const [group, point] = styles[random(styles.length)];

@@ -28,7 +28,8 @@ function typeOf(field, isInput) {
     if (isInput) return "(number | string)";
     return field.type.endsWith("64") ? "string" : "number";
   }
-  if (!isMessage(field)) throw new Error(`${field.fullName} has the type ${field.type}, which this script does not know`);
+  if (!isMessage(field))
+    throw new Error(`${field.fullName} has the type ${field.type}, which this script does not know`);
   return isInput ? `${field.type}Input` : field.type;
 }
 
@@ -37,7 +38,9 @@ const isMessage = (field) => messages.some((message) => message.name === field.t
 /** A reply has every field but those with presence. An optional field counts as a member of a oneof. */
 function declaration(message, isInput) {
   const fields = message.fieldsArray.map((field) => {
-    const mayLack = isInput || (!field.repeated && (field.partOf || isMessage(field)) && !ALWAYS_SET.has(`${message.name}.${field.name}`));
+    const mayLack =
+      isInput ||
+      (!field.repeated && (field.partOf || isMessage(field)) && !ALWAYS_SET.has(`${message.name}.${field.name}`));
     return `  ${field.options?.json_name ?? field.name}${mayLack ? "?" : ""}: ${typeOf(field, isInput)}${field.repeated ? "[]" : ""};\n`;
   });
   const body = fields.length === 0 ? "Record<string, never>" : `{\n${fields.join("")}}`;
@@ -53,4 +56,7 @@ function table(title, areQueries) {
 
 const types = messages.flatMap((message) => [declaration(message, false), declaration(message, true)]);
 mkdirSync(FOLDER, { recursive: true });
-writeFileSync(new URL("call-types.d.ts", FOLDER), [table("Queries", true), table("Commands", false), ...types].join(""));
+writeFileSync(
+  new URL("call-types.d.ts", FOLDER),
+  [table("Queries", true), table("Commands", false), ...types].join(""),
+);

@@ -12,7 +12,10 @@ test("a commit from before format 6 gets the symbol of its order", () => {
     { tag: "accountTransaction", funds: "5.00" },
   ]);
 
-  assert.deepEqual(entries.map(({ kind, symbol, amount }) => `${kind} ${symbol} ${amount}`), ["Expired FAR ", "Bought OLD 5.00"]);
+  assert.deepEqual(
+    entries.map(({ kind, symbol, amount }) => `${kind} ${symbol} ${amount}`),
+    ["Expired FAR ", "Bought OLD 5.00"],
+  );
 });
 
 test("orders and transfers are in the activity, whatever their client ids say", () => {

@@ -6,7 +6,8 @@ const type = (kind, name = kind) => ({ kind, name });
 const field = (name, label, kind, more = {}) => ({ name, jsonName: name, label, type: type(kind), ...more });
 const typed = (text) => ({ ...newDraft(), text });
 const scalar = (kind, text) => valueOf(typed(text), type(kind), { messages: {}, enums: {} });
-const request = (draft, ...fields) => valueOf(draft, type("message", "M"), { messages: { M: fields }, enums: { enum: ["A", "B"] } });
+const request = (draft, ...fields) =>
+  valueOf(draft, type("message", "M"), { messages: { M: fields }, enums: { enum: ["A", "B"] } });
 
 function entry(key, value) {
   const item = newDraft();
@@ -15,11 +16,18 @@ function entry(key, value) {
 }
 
 test("a whole number keeps every digit up to the ends of its range, and no further", () => {
-  const ranges = { int32: [-(2n ** 31n), 2n ** 31n - 1n], uint32: [0n, 2n ** 32n - 1n], int64: [-(2n ** 63n), 2n ** 63n - 1n], uint64: [0n, 2n ** 64n - 1n] };
+  const ranges = {
+    int32: [-(2n ** 31n), 2n ** 31n - 1n],
+    uint32: [0n, 2n ** 32n - 1n],
+    int64: [-(2n ** 63n), 2n ** 63n - 1n],
+    uint64: [0n, 2n ** 64n - 1n],
+  };
   for (const [kind, [least, most]] of Object.entries(ranges)) {
     for (const end of [least, most]) assert.equal(scalar(kind, ` ${end} `), String(end));
     for (const text of [least - 1n, most + 1n, "", "1.0", "1e3", "0x10", "1,000"]) {
-      assert.throws(() => scalar(kind, String(text)), { message: `The request: enter a whole number from ${least} to ${most}.` });
+      assert.throws(() => scalar(kind, String(text)), {
+        message: `The request: enter a whole number from ${least} to ${most}.`,
+      });
     }
   }
 });
@@ -45,7 +53,13 @@ test("free JSON is refused if it would lose digits", () => {
 });
 
 test("a blank field is left out unless it has presence and is set", () => {
-  const fields = [field("a", "implicit", "int32"), field("b", "optional", "string"), field("c", "optional", "bool"), field("d", "optional", "enum"), field("e", "repeated", "string")];
+  const fields = [
+    field("a", "implicit", "int32"),
+    field("b", "optional", "string"),
+    field("c", "optional", "bool"),
+    field("d", "optional", "enum"),
+    field("e", "repeated", "string"),
+  ];
   const draft = newDraft();
   assert.deepEqual(request(draft, ...fields), {});
 
@@ -55,14 +69,18 @@ test("a blank field is left out unless it has presence and is set", () => {
 });
 
 test("a required field must be set", () => {
-  assert.throws(() => request(newDraft(), field("a", "required", "string")), { message: "a: set this field, which is required." });
+  assert.throws(() => request(newDraft(), field("a", "required", "string")), {
+    message: "a: set this field, which is required.",
+  });
 });
 
 test("of fields that a new jar has put into one oneof, only the one that is shown is sent", () => {
   const draft = newDraft();
   draft.fields.set("b", typed("second")).set("a", typed("first"));
 
-  assert.deepEqual(request(draft, ...["a", "b"].map((name) => field(name, "optional", "string", { oneof: "x" }))), { a: "first" });
+  assert.deepEqual(request(draft, ...["a", "b"].map((name) => field(name, "optional", "string", { oneof: "x" }))), {
+    a: "first",
+  });
 });
 
 test("a map refuses a key that it has in another spelling, and a fault names its place", () => {

@@ -20,12 +20,17 @@ export function onRefusal(listener) {
   whenRefused = listener;
 }
 
-export const NAME_RULE = "Use up to 64 letters, digits and signs of an English keyboard, without a space, comma or accent.";
+export const NAME_RULE =
+  "Use up to 64 letters, digits and signs of an English keyboard, without a space, comma or accent.";
 
 /** @param {string} name @returns {string} why it is no user id, with a similar one that is; empty if it is one */
 export function userFault(name) {
   if (/^[!-+\--~]{0,64}$/u.test(name)) return "";
-  const words = name.normalize("NFKD").replace(/[‘’]/gu, "'").replace(/[^\s!-~]/gu, "").match(/[^\s,]+/gu);
+  const words = name
+    .normalize("NFKD")
+    .replace(/[‘’]/gu, "'")
+    .replace(/[^\s!-~]/gu, "")
+    .match(/[^\s,]+/gu);
   return words ? `${NAME_RULE} Try ${words.join("_").slice(0, 64)}` : NAME_RULE;
 }
 

@@ -25,7 +25,10 @@ async function exportCsv() {
     const { entries, notice } = await log.all();
     download("activity.csv", csv(log.user, entries, notice));
   } catch (failure) {
-    say("export", `Nothing was exported. ${failure instanceof Archived ? failure.message : "The activity cannot be read now"}.`);
+    say(
+      "export",
+      `Nothing was exported. ${failure instanceof Archived ? failure.message : "The activity cannot be read now"}.`,
+    );
     return;
   }
   say("export", "");
@@ -70,7 +73,9 @@ export function latestFills() {
 
 /** Announces how an order has just ended, wherever the page is scrolled to. */
 export function news() {
-  const ended = auditLog().entries.slice(-PAGE_ENTRIES).filter(({ endsOrder, time }) => endsOrder && logTime() - time < NEWS_MILLIS);
+  const ended = auditLog()
+    .entries.slice(-PAGE_ENTRIES)
+    .filter(({ endsOrder, time }) => endsOrder && logTime() - time < NEWS_MILLIS);
   return html`<div class="news" role="status">${ended.slice(-2).map((entry) => html`<p>${headline(entry)}</p>`)}</div>`;
 }
 
@@ -87,16 +92,20 @@ export function activity() {
     ${trouble ? html`<p class="caution">${trouble}</p>` : ""}
     <p class="faint" id="older" role="status">${notice}</p>
     ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, (entry) => entry, row, trouble ? "" : "Orders, fills and deposits appear here.")}
-    ${state.account === null || !mayTrade()
-      ? ""
-      : html`<div class="buttons">
-          ${pages === 1
-            ? ""
-            : html`${turn("Newer", pageNumber - 1, pages)} ${turn("Older", pageNumber + 1, pages)}
-                <span class="faint">Page ${pageNumber + 1}${from > 0 ? "" : ` of ${pages}`}</span>`}
+    ${
+      state.account === null || !mayTrade()
+        ? ""
+        : html`<div class="buttons">
+          ${
+            pages === 1
+              ? ""
+              : html`${turn("Newer", pageNumber - 1, pages)} ${turn("Older", pageNumber + 1, pages)}
+                <span class="faint">Page ${pageNumber + 1}${from > 0 ? "" : ` of ${pages}`}</span>`
+          }
           <a href=${auditLogAddress(state.person)} download>Audit log</a>
           <button ?disabled=${trouble !== ""} @click=${exportCsv}>Export CSV</button>
           <span class="faint" role="status">${state.said.export ?? ""}</span>
-        </div>`}
+        </div>`
+    }
   </section>`;
 }

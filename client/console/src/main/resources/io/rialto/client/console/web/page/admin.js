@@ -26,7 +26,8 @@ export const latestOutcome = () =>
 export const adminPage = (panels) => html`<div class="admin">${panels} ${latestOutcome()}</div>`;
 
 /** @param {string} name its class @param {string} title @param {unknown} content */
-export const panel = (name, title, content) => html`<section class="panel ${name}" aria-label=${title}><h2>${title}</h2>${content}</section>`;
+export const panel = (name, title, content) =>
+  html`<section class="panel ${name}" aria-label=${title}><h2>${title}</h2>${content}</section>`;
 
 /** What only an operator needs; closed at first. @param {unknown} content */
 export const advanced = (content) => html`<details class="advanced"><summary>Advanced</summary>${content}</details>`;
@@ -36,7 +37,11 @@ export const advanced = (content) => html`<details class="advanced"><summary>Adv
  * @param {string} name
  * @param {{ value?: string, placeholder?: string, isRequired?: boolean, type?: string, lengthMax?: number }} [options]
  */
-export const field = (label, name, { value = "", placeholder = "", isRequired = true, type = "text", lengthMax = 64 } = {}) =>
+export const field = (
+  label,
+  name,
+  { value = "", placeholder = "", isRequired = true, type = "text", lengthMax = 64 } = {},
+) =>
   html`<label class="field">${label}
     <input name=${name} type=${type} autocomplete="off" autocapitalize="none" spellcheck="false" maxlength=${lengthMax} placeholder=${placeholder}
       ?required=${isRequired} .value=${value}>

@@ -23,7 +23,11 @@ const symbolField = () =>
 
 function answers() {
   return html`<ol class="answers" aria-live="polite">
-    ${repeat(state.sent.filter(({ order, origin }) => origin === "all" && [state.person, ""].includes(order.user)), ({ id }) => id, answerOf)}
+    ${repeat(
+      state.sent.filter(({ order, origin }) => origin === "all" && [state.person, ""].includes(order.user)),
+      ({ id }) => id,
+      answerOf,
+    )}
   </ol>`;
 }
 
@@ -32,17 +36,21 @@ function answerOf({ id, order, answer, trouble, event }) {
   const logIndex = answer?.logIndex ?? 0;
   return html`<li class=${answer === null ? "waits" : answer.kind}>
     <span>${answer === null ? `${nameOf(order.command)}: ${trouble || "sent."}` : words(answer)}</span>
-    ${logIndex === 0
-      ? ""
-      : html`<button class="plain" title="What the audit log says" @click=${() => showEvent(id, order.user, logIndex)}>
+    ${
+      logIndex === 0
+        ? ""
+        : html`<button class="plain" title="What the audit log says" @click=${() => showEvent(id, order.user, logIndex)}>
           log index ${whole(logIndex)}
-        </button>`}
+        </button>`
+    }
     ${answer?.command === "DUMPLOG" && answer.kind === "done" ? fileLink(order.user, logIndex) : ""}
-    ${event === null
-      ? ""
-      : html`<dl class="event">
+    ${
+      event === null
+        ? ""
+        : html`<dl class="event">
           ${event.map(([name, text]) => (text === "" ? html`<dt class="kind">${name}</dt>` : html`<dt>${name}</dt><dd>${text}</dd>`))}
-        </dl>`}
+        </dl>`
+    }
   </li>`;
 }
 
@@ -64,9 +72,11 @@ export function allCommands() {
           </select>
         </label>
         ${fields.includes("symbol") ? symbolField() : ""} ${fields.includes("amount") ? amountField() : ""}
-        ${fields.includes("price")
-          ? html`<label>Price of one <input name="price" inputmode="decimal" autocomplete="off" size="8" required></label>`
-          : ""}
+        ${
+          fields.includes("price")
+            ? html`<label>Price of one <input name="price" inputmode="decimal" autocomplete="off" size="8" required></label>`
+            : ""
+        }
         ${mayHaveAll ? html`<label><input type="checkbox" name="everybody"> of everybody</label>` : ""}
         ${submit("Send")}
       </div>
@@ -86,5 +96,14 @@ async function submitAny(event) {
     if (input.type === "text") input.value = "";
   });
   const file = command === "DUMPLOG" ? "audit-log.xml" : "";
-  await send({ command, user: everybody ? "" : state.person, symbol: typedSymbol(symbol), amount: figure.amount, filename: file }, "all");
+  await send(
+    {
+      command,
+      user: everybody ? "" : state.person,
+      symbol: typedSymbol(symbol),
+      amount: figure.amount,
+      filename: file,
+    },
+    "all",
+  );
 }

@@ -8,7 +8,10 @@ const CENTS_MAX = 1_000_000_000_000;
  * @returns {{ amount: string, fault: string }} the amount as the service takes it, or why it is none
  */
 export function parseAmount(typed) {
-  const spaced = typed.trim().replace(/^[$€£]|[$€£]$/gu, "").trim();
+  const spaced = typed
+    .trim()
+    .replace(/^[$€£]|[$€£]$/gu, "")
+    .trim();
   if (/[\s'’_]/u.test(spaced) && !/^-?[1-9]\d{0,2}(?:[\s'’_]\d{3})+(?:[.,]\d{0,2})?$/u.test(spaced)) {
     return fault("Digits are grouped in threes. Write an amount as 1,000.50.");
   }

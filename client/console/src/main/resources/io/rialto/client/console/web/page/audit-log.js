@@ -26,7 +26,8 @@ class Unreadable extends Error {}
 export class Archived extends Error {}
 
 /** @param {string} user */
-export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encodeURIComponent(user)}&limited=1&retained=1`;
+export const auditLogAddress = (user) =>
+  `${place()}/audit-log.xml?user=${encodeURIComponent(user)}&limited=1&retained=1`;
 
 /**
  * @param {string} user @param {string} range
@@ -103,19 +104,26 @@ class AuditLog {
     } catch (failure) {
       this.#isUnreadable = failure instanceof Unreadable;
       const isExplained = failure instanceof Unreadable || failure instanceof Archived;
-      if (++this.#failures > QUIET_FAILURES || isExplained) this.trouble = isExplained ? failure.message : "The activity cannot be read now.";
+      if (++this.#failures > QUIET_FAILURES || isExplained)
+        this.trouble = isExplained ? failure.message : "The activity cannot be read now.";
       if (failure instanceof Archived) this.notice = "";
     }
-    setTimeout(() => {
-      this.#isReading = false;
-      change({});
-    }, this.trouble ? AGAIN_MILLIS : (Math.random() * this.#failures * AGAIN_MILLIS) / QUIET_FAILURES);
+    setTimeout(
+      () => {
+        this.#isReading = false;
+        change({});
+      },
+      this.trouble ? AGAIN_MILLIS : (Math.random() * this.#failures * AGAIN_MILLIS) / QUIET_FAILURES,
+    );
     change({});
   }
 
   /** @param {number} upTo */
   async #readNewer(upTo) {
-    const { events, from, limitedBefore, isCut } = await read(this.user, `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`);
+    const { events, from, limitedBefore, isCut } = await read(
+      this.user,
+      `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`,
+    );
     const adjoins = from === 0 && limitedBefore === 0 && !isCut;
     if (!adjoins) this.#begin(from, limitedBefore);
     if (isCut) this.notice = DELETED_NOTICE;
@@ -138,7 +146,8 @@ class AuditLog {
     this.from = from;
     this.#limitedBefore = limitedBefore;
     this.#upgradeLookAt = performance.now() + UPGRADE_LOOK_MILLIS;
-    if (limitedBefore > 0) this.notice = "Older activity exists. Your tier does not show it; an administrator can upgrade you.";
+    if (limitedBefore > 0)
+      this.notice = "Older activity exists. Your tier does not show it; an administrator can upgrade you.";
   }
 
   /** No message tells of an upgrade, so the hidden part is asked for again. */

@@ -53,7 +53,13 @@ const act = (what, member) => () => send("break", { do: what, member });
 /** A button for each process that is down, for whoever may start it. */
 export function startButtons() {
   const down = mayBreak() ? (state.playground?.members ?? []).filter(({ isRunning }) => !isRunning) : [];
-  return down.length === 0 ? "" : html`<p class="buttons">${repeat(down, ({ id }) => id, ({ id }) => action(`Start ${id}`, act("start", id)))}</p>`;
+  return down.length === 0
+    ? ""
+    : html`<p class="buttons">${repeat(
+        down,
+        ({ id }) => id,
+        ({ id }) => action(`Start ${id}`, act("start", id)),
+      )}</p>`;
 }
 
 /** @param {Playground["members"]} members */
@@ -113,7 +119,8 @@ function verdict(proof) {
 /** @param {Playground["members"][number]} member */
 function processRow({ id, isRunning, isPaused }) {
   const isLeader = state.frames.at(-1)?.nodes.some((node) => node.id === id && node.answers && node.role === "leader");
-  const button = (/** @type {string} */ name, isOff = false) => action(name, act(name.toLowerCase(), id), { isOff, label: `${name} ${id}` });
+  const button = (/** @type {string} */ name, isOff = false) =>
+    action(name, act(name.toLowerCase(), id), { isOff, label: `${name} ${id}` });
   return [
     id,
     isRunning && !isPaused
@@ -125,7 +132,11 @@ function processRow({ id, isRunning, isPaused }) {
 
 /** @param {Playground} playground */
 const processes = ({ members }) =>
-  panel("processes", "Processes", table(["Process", "Status", "#Actions"], members, ({ id }) => id, processRow, "No processes."));
+  panel(
+    "processes",
+    "Processes",
+    table(["Process", "Status", "#Actions"], members, ({ id }) => id, processRow, "No processes."),
+  );
 
 /** Unless the cluster is local, the operator types which one is meant. */
 function nodeOperations() {
@@ -144,7 +155,11 @@ function nodeOperations() {
     html`<form @submit=${order}>
       <div class="form-grid">
         <label class="field">Node
-          <select name="node">${repeat(state.frames.at(-1)?.nodes ?? [], ({ id }) => id, ({ id }) => html`<option>${id}</option>`)}</select>
+          <select name="node">${repeat(
+            state.frames.at(-1)?.nodes ?? [],
+            ({ id }) => id,
+            ({ id }) => html`<option>${id}</option>`,
+          )}</select>
         </label>
         ${needsName ? field(`Type ${name} to confirm`, "confirmed") : ""}
       </div>

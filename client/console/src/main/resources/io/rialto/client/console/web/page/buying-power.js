@@ -37,7 +37,12 @@ export function buyingPower({ side, type, limit }, symbol) {
   if (!isMarket && priceCents === 0) return null;
   const user = state.person;
   const load = async () => ({ ...(await query("GetBuyingPower", { user, symbol, type, priceCents })), priceCents });
-  const { value } = polled(`power ${state.life} ${user} ${symbol} ${type}`, POLL_MILLIS, load, `${state.account.logIndex} ${priceCents}`);
+  const { value } = polled(
+    `power ${state.life} ${user} ${symbol} ${type}`,
+    POLL_MILLIS,
+    load,
+    `${state.account.logIndex} ${priceCents}`,
+  );
   // The count for a price that was typed before would be wrong, but the room holds at any price.
   return value && (isMarket || value.priceCents === priceCents ? value : { ...value, shares: undefined });
 }

@@ -27,7 +27,9 @@ const POLLS_MAX = 100;
 export async function query(method, request = {}, consistency = undefined) {
   const { kind, name, detail, message, reply } = await ask("method", { method, request, consistency });
   if (kind === "done") return reply;
-  throw kind === "rejected" ? new Refused(message.replace(/^[A-Z_]+: /u, ""), { cause: detail ?? name }) : new Error(message);
+  throw kind === "rejected"
+    ? new Refused(message.replace(/^[A-Z_]+: /u, ""), { cause: detail ?? name })
+    : new Error(message);
 }
 
 /**
@@ -94,7 +96,9 @@ function readIfDue(poll, everyMillis, load, version) {
   load().then(
     (value) => keep(value, "", everyMillis),
     (failure) =>
-      failure instanceof Refused ? keep(null, failure.message, everyMillis) : keep(poll.value, "the cluster does not answer", AGAIN_MILLIS),
+      failure instanceof Refused
+        ? keep(null, failure.message, everyMillis)
+        : keep(poll.value, "the cluster does not answer", AGAIN_MILLIS),
   );
 }
 
@@ -109,4 +113,5 @@ export const awaitsRules = () => mayQuery() && pollRules().value === null && pol
 export const rules = () => (mayQuery() ? pollRules().value : null);
 
 /** @returns {Halt[]} the first 1,000 */
-export const halts = () => (mayQuery() && polled("halts", SETTINGS_MILLIS, () => query("ListHalts", { limit: 1000 })).value?.halts) || [];
+export const halts = () =>
+  (mayQuery() && polled("halts", SETTINGS_MILLIS, () => query("ListHalts", { limit: 1000 })).value?.halts) || [];

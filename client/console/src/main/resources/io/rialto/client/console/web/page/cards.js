@@ -54,7 +54,9 @@ async function inBatches(call, students, question, cardsOf, success) {
     }
     tell(success);
   } catch (failure) {
-    tell(`Stopped after ${whole(done)} of ${cards(students.length)}: ${failure instanceof Refused ? failure.message : "the cluster does not answer"}. Try again.`);
+    tell(
+      `Stopped after ${whole(done)} of ${cards(students.length)}: ${failure instanceof Refused ? failure.message : "the cluster does not answer"}. Try again.`,
+    );
   }
   isBusy = false;
   refresh();
@@ -79,7 +81,8 @@ async function make(students) {
     "make-cards",
     byGroup,
     { days: Number(fields.days) },
-    (batch, { codes, url, expiresAt }) => batch.map((student, i) => ({ student, code: codes[i], url: (url || HOME).replace(/\/$/u, ""), expiresAt })),
+    (batch, { codes, url, expiresAt }) =>
+      batch.map((student, i) => ({ student, code: codes[i], url: (url || HOME).replace(/\/$/u, ""), expiresAt })),
     `${cards(students.length)} made.`,
   );
 }
@@ -88,11 +91,13 @@ async function make(students) {
 async function revoke(students) {
   const body = html`<p>Their codes stop working. Passwords stay as they are.</p>
     <p class="card-holders">${students.map((student, i) => html`${i > 0 ? ", " : ""}<bdi>${nameOf(student)}</bdi>`)}</p>`;
-  if (await confirmed(`Revoke ${cards(students.length)}?`, body, "Revoke")) await inBatches("revoke-cards", students, {}, () => [], `${cards(students.length)} revoked.`);
+  if (await confirmed(`Revoke ${cards(students.length)}?`, body, "Revoke"))
+    await inBatches("revoke-cards", students, {}, () => [], `${cards(students.length)} revoked.`);
 }
 
 async function close() {
-  if (!(await confirmed("Close these cards?", "They keep working, but their codes cannot be shown again.", "Close"))) return;
+  if (!(await confirmed("Close these cards?", "They keep working, but their codes cannot be shown again.", "Close")))
+    return;
   made = [];
   change({});
 }
@@ -113,13 +118,16 @@ const sheet = (sharedNames) =>
       <button class="main" @click=${() => print()}>Print ${cards(made.length)}</button> ${action("Close", close)}
       <span class="faint">Print them now: the codes are shown only once.</span>
     </p>
-    ${/^(127[.]|localhost$|\[::1\])/u.test(new URL(made[0].url).hostname)
-      ? html`<p class="fault">The address on these cards works only on this host. Phones need the console's public URL.</p>`
-      : ""}
+    ${
+      /^(127[.]|localhost$|\[::1\])/u.test(new URL(made[0].url).hostname)
+        ? html`<p class="fault">The address on these cards works only on this host. Phones need the console's public URL.</p>`
+        : ""
+    }
     <div class="card-sheet" tabindex="0">${made.map((each) => card(each, sharedNames.has(each.student.name)))}</div>`;
 
 /** @param {Student[]} students sorted by name */
-const sharedNamesOf = (students) => new Set(students.map(({ name }) => name).filter((name, i, names) => name === names[i - 1]));
+const sharedNamesOf = (students) =>
+  new Set(students.map(({ name }) => name).filter((name, i, names) => name === names[i - 1]));
 
 /** @param {Student[]} students those of the chosen group */
 export function cardsPanel(students) {

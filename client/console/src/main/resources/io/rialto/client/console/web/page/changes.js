@@ -26,7 +26,8 @@ export async function askOnce(call, question) {
   unsettled = sent;
   try {
     const answer = await ask(call, { ...question, requestId: sent.requestId });
-    if (answer.name !== "UNKNOWN_OUTCOME") leave(["NOT_LEADER", "OVERLOADED", "UNAVAILABLE"].includes(answer.name) ? earlier : null);
+    if (answer.name !== "UNKNOWN_OUTCOME")
+      leave(["NOT_LEADER", "OVERLOADED", "UNAVAILABLE"].includes(answer.name) ? earlier : null);
     return answer.name === "SECRET_LOST" && REPLACING.has(call) ? askOnce(call, question) : answer;
   } catch (failure) {
     if (failure instanceof Refused || failure instanceof Busy) leave(earlier);

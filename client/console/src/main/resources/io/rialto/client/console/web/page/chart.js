@@ -124,15 +124,26 @@ class Chart extends HTMLElement {
       {
         width: this.clientWidth,
         height: HEIGHT,
-        scales: { y: { range: (/** @type {any} */ _, /** @type {number} */ low, /** @type {number} */ high) => [Math.min(0, low ?? 0), Math.max(high ?? 0, 0.01) * 1.05] } },
-        axes: [{ ...axis, values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(hour) }, { ...axis, size: 80, values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(write) }],
+        scales: {
+          y: {
+            range: (/** @type {any} */ _, /** @type {number} */ low, /** @type {number} */ high) => [
+              Math.min(0, low ?? 0),
+              Math.max(high ?? 0, 0.01) * 1.05,
+            ],
+          },
+        },
+        axes: [
+          { ...axis, values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(hour) },
+          { ...axis, size: 80, values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(write) },
+        ],
         series: [
           {},
           ...names.map((name, place) => ({
             label: name || "all nodes",
             stroke: strokes[place],
             width: 1.5,
-            value: (/** @type {any} */ _, /** @type {number | null} */ figure) => (figure === null ? "–" : write(figure)),
+            value: (/** @type {any} */ _, /** @type {number | null} */ figure) =>
+              figure === null ? "–" : write(figure),
           })),
         ],
       },

@@ -66,7 +66,13 @@ async function resetEverybody(group) {
 async function finishReset(round) {
   const left = new Set(round.users);
   const students = (await readClass()).students.filter(({ user }) => left.has(user));
-  if (await confirmReset(students, `Finish the reset of ${counted(students)}?`, "Whoever this round has reset already is not reset again.")) {
+  if (
+    await confirmReset(
+      students,
+      `Finish the reset of ${counted(students)}?`,
+      "Whoever this round has reset already is not reset again.",
+    )
+  ) {
     await runRound({ id: round.id, users: students.map(({ user }) => user) });
   }
 }
@@ -101,15 +107,20 @@ async function leaveOutIdle(group) {
   const { students, final } = await readGroup(group);
   if (!final) throw new Error("There is no final ranking yet.");
   const [idle, unknown] = [0, null].map((count) => students.filter(({ ranked, trades }) => ranked && trades === count));
-  const doubt = unknown.length === 0 ? "" : `The count of trades is unknown for ${counted(unknown)}, who will stay in the ranking.`;
-  if (idle.length === 0) throw new Error(`No ranked student${within(group)} is known to have made no trade. ${doubt}`.trim());
+  const doubt =
+    unknown.length === 0 ? "" : `The count of trades is unknown for ${counted(unknown)}, who will stay in the ranking.`;
+  if (idle.length === 0)
+    throw new Error(`No ranked student${within(group)} is known to have made no trade. ${doubt}`.trim());
   const body = html`<p>They never traded. Everybody sees that the ranking was corrected. <strong>Correct ranking</strong> on the Ranking tab puts a student back.</p>
     ${names(idle)} ${doubt && html`<p class="caution">${doubt}</p>`}`;
   if (!(await confirmed(`Leave out ${counted(idle)}${within(group)}?`, body, "Leave out"))) return;
   let done = 0;
   for (const leaveOut of batchesOf(idle.map(({ user }) => user))) {
     done += leaveOut.length;
-    const success = done < idle.length ? `Leaving out: ${whole(done)} of ${whole(idle.length)}.` : `The final ranking now leaves out ${counted(idle)}.`;
+    const success =
+      done < idle.length
+        ? `Leaving out: ${whole(done)} of ${whole(idle.length)}.`
+        : `The final ranking now leaves out ${counted(idle)}.`;
     if ((await call("CorrectRanking", actor(), { leaveOut }, ORIGIN, () => success))?.kind !== "done") return;
   }
 }
@@ -118,8 +129,13 @@ async function leaveOutIdle(group) {
 async function takeBack(student) {
   /** @type {{ transfers: Transfer[] }} */
   const { transfers } = await query("ListTransfers", { user: student.user, limit: TRANSFERS_MAX });
-  const deposits = transfers.filter(({ type, status, takenBack }) => type === "deposit" && status === "completed" && !takenBack);
-  if (deposits.length === 0) throw new Error(`${nameOf(student)} has no deposit that can be taken back. Other money, such as an earlier starting cash, goes only with a reset.`);
+  const deposits = transfers.filter(
+    ({ type, status, takenBack }) => type === "deposit" && status === "completed" && !takenBack,
+  );
+  if (deposits.length === 0)
+    throw new Error(
+      `${nameOf(student)} has no deposit that can be taken back. Other money, such as an earlier starting cash, goes only with a reset.`,
+    );
   const choice = (/** @type {Transfer} */ { id, amountCents, createdMillis, memo }) =>
     html`<li>
       <label><input type="radio" name="id" value=${id} required ?checked=${deposits.length === 1}><span><strong>${dollars(amountCents)}</strong> on ${moment(createdMillis)} ${memo}</span></label>
@@ -129,7 +145,13 @@ async function takeBack(student) {
   const chosen = await confirmed(`Take back a deposit from ${nameOf(student)}?`, body, "Take back");
   if (chosen === null) return;
   const amount = dollars(deposits.find(({ id }) => id === chosen.id)?.amountCents ?? 0);
-  await call("TakeBackDeposit", student.user, { id: chosen.id }, ORIGIN, () => `${amount} is taken back from ${nameOf(student)}.`);
+  await call(
+    "TakeBackDeposit",
+    student.user,
+    { id: chosen.id },
+    ORIGIN,
+    () => `${amount} is taken back from ${nameOf(student)}.`,
+  );
 }
 
 let isBusy = false;
@@ -152,7 +174,8 @@ function button(text, act, { isOff = false, label = text } = {}) {
 }
 
 /** @param {Student} student */
-export const takeBackButton = (student) => button("Take back deposit", () => takeBack(student), { label: `Take back deposit of ${student.user}` });
+export const takeBackButton = (student) =>
+  button("Take back deposit", () => takeBack(student), { label: `Take back deposit of ${student.user}` });
 
 export function interruptedReset() {
   const round = unfinishedRound();
@@ -169,17 +192,27 @@ export function interruptedReset() {
 
 /** @param {string | null} group the chosen one; null for all @param {boolean} isFinal whether the final ranking is stored */
 export function actionsPanel(group, isFinal) {
-  const item = (/** @type {unknown} */ control, /** @type {string} */ note) => html`<li>${control}<p class="note">${note}</p></li>`;
-  const ending = hasClosed() ? "The contest has ended." : hasOpened() ? "Stops all trading, and stores the final ranking." : "The contest has not opened yet.";
+  const item = (/** @type {unknown} */ control, /** @type {string} */ note) =>
+    html`<li>${control}<p class="note">${note}</p></li>`;
+  const ending = hasClosed()
+    ? "The contest has ended."
+    : hasOpened()
+      ? "Stops all trading, and stores the final ranking."
+      : "The contest has not opened yet.";
   return panel(
     "class-actions",
     "Run the contest",
     html`<ul>
-        ${item(button("Reset everybody", () => resetEverybody(group), { isOff: unfinishedRound() !== null }), `After a practice round, each student${within(group)} starts again.`)}
+        ${item(
+          button("Reset everybody", () => resetEverybody(group), { isOff: unfinishedRound() !== null }),
+          `After a practice round, each student${within(group)} starts again.`,
+        )}
         ${item(button("End the contest now", endContest, { isOff: hasClosed() || !hasOpened() }), ending)}
         ${item(
           button("Leave out those who never traded", () => leaveOutIdle(group), { isOff: !isFinal }),
-          isFinal ? `Removes such students${within(group)} from the final ranking.` : "Available once the final ranking is stored.",
+          isFinal
+            ? `Removes such students${within(group)} from the final ranking.`
+            : "Available once the final ranking is stored.",
         )}
       </ul>`,
   );

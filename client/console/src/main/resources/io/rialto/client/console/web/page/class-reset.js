@@ -57,9 +57,12 @@ export function unfinishedRound() {
 async function resetOnce(roundId, user) {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const [requestId, request] = [newRequestId(), { clientId: `${roundId}-${attempt}-${user}` }];
-    const answer = await deliver({ user }, SENDER, requestId, () => ask("method", { method: "ResetAccount", user, request, requestId }));
+    const answer = await deliver({ user }, SENDER, requestId, () =>
+      ask("method", { method: "ResetAccount", user, request, requestId }),
+    );
     if (answer?.kind === "done" || answer?.detail === "ACTION_RUNNING") return;
-    if (answer?.detail !== "TOO_MANY_ACTIONS") throw new Error(answer?.message.replace(/^[A-Z_]+: /u, "") ?? "the cluster does not answer");
+    if (answer?.detail !== "TOO_MANY_ACTIONS")
+      throw new Error(answer?.message.replace(/^[A-Z_]+: /u, "") ?? "the cluster does not answer");
     await pause();
   }
   throw new Error("the cluster is busy with other resets or splits");

@@ -69,23 +69,32 @@ function filters(groups, group) {
 
 /** @param {Student} student @param {boolean} isFinal */
 function marks({ disabled, hasPassword, trades, ranked, hasAccount }, isFinal) {
-  const texts = [disabled && "disabled", !hasPassword && "not logged in", trades === 0 && "no trades", isFinal && hasAccount && !ranked && "left out"];
+  const texts = [
+    disabled && "disabled",
+    !hasPassword && "not logged in",
+    trades === 0 && "no trades",
+    isFinal && hasAccount && !ranked && "left out",
+  ];
   return texts.filter(Boolean).map((text) => html` <span class="halt">${text}</span>`);
 }
 
 /** @param {string | null} amount with or without a sign */
-const figure = (amount) => (amount === null ? undefined : String(amount.startsWith("-") ? -cents(amount.slice(1)) : cents(amount)));
+const figure = (amount) =>
+  amount === null ? undefined : String(amount.startsWith("-") ? -cents(amount.slice(1)) : cents(amount));
 
 /** @param {Student} student @param {ClassList} list @param {string[]} groups */
 function row(student, list, groups) {
-  const { user, name, number, group, ranked, rank, value, profit, grossDeposits, trades, stocks, lastTradeAt } = student;
+  const { user, name, number, group, ranked, rank, value, profit, grossDeposits, trades, stocks, lastTradeAt } =
+    student;
   const missing = ranked ? UNKNOWN : "–";
   const hasDeposits = grossDeposits !== null && cents(grossDeposits) !== Number(rules()?.startingCashCents ?? 0);
   return [
     html`<a href="#trade/${encodeURIComponent(user)}"><bdi>${nameOf(student)}</bdi></a>${marks(student, list.final)}
       <small>${[name && user, number].filter(Boolean).join(" · ")}</small>`,
     html`<bdi>${group}</bdi>`,
-    value === null ? missing : html`${money(value)}${hasDeposits ? html`<small>${money(grossDeposits)} paid in</small>` : ""}`,
+    value === null
+      ? missing
+      : html`${money(value)}${hasDeposits ? html`<small>${money(grossDeposits)} paid in</small>` : ""}`,
     ranked ? percentOf(figure(profit), figure(grossDeposits)) : missing,
     rank === null ? missing : whole(rank),
     trades === null ? UNKNOWN : whole(trades),
@@ -99,7 +108,11 @@ function row(student, list, groups) {
 function summary(students, { final, logTime, warningsTotal }, fault) {
   const count = (/** @type {(student: Student) => boolean} */ holds, /** @type {string} */ what) =>
     students.some(holds) ? `, ${whole(students.filter(holds).length)} ${what}` : "";
-  const results = final ? `Final results of ${moment(logTime)}.` : hasClosed() ? html`Provisional results: <a href="#ranking">the final ranking is being worked out</a>.` : "";
+  const results = final
+    ? `Final results of ${moment(logTime)}.`
+    : hasClosed()
+      ? html`Provisional results: <a href="#ranking">the final ranking is being worked out</a>.`
+      : "";
   return html`<p id="class-summary">
     ${whole(students.length)} ${students.length === 1 ? "student" : "students"}${count(({ hasPassword }) => !hasPassword, "not logged in")}${count(({ trades }) => trades === 0, "without trades")}.
     ${results} ${warningsTotal > 0 ? html`<a href="#ranking">Some prices are in doubt.</a>` : ""}
@@ -112,21 +125,37 @@ async function exportCsv(group) {
   tell("");
   try {
     const minLogIndex = classList().value?.final ? "0" : (await freshPrices(tell)).minLogIndex;
-    download(`gradebook${group ? `-${group.replace(/[^\p{L}\p{N}]+/gu, "-")}` : ""}.csv`, (await ask("class-csv", { group, minLogIndex })).csv);
+    download(
+      `gradebook${group ? `-${group.replace(/[^\p{L}\p{N}]+/gu, "-")}` : ""}.csv`,
+      (await ask("class-csv", { group, minLogIndex })).csv,
+    );
   } catch (failure) {
     tell(`Nothing was downloaded: ${failure instanceof Error ? failure.message : failure}`);
   }
 }
 
 /** The other panels are below a long table. @param {string} name @param {string} selector */
-const jump = (name, selector) => html`<button aria-label="Go to ${name}" @click=${() => document.querySelector(selector)?.scrollIntoView()}>${name} ↓</button>`;
+const jump = (name, selector) =>
+  html`<button aria-label="Go to ${name}" @click=${() => document.querySelector(selector)?.scrollIntoView()}>${name} ↓</button>`;
 
 /** @param {ClassList} list @param {Student[]} students of the chosen group @param {string | null} group @param {string} fault */
 function studentsPanel(list, students, group, fault) {
-  if (list.students.length === 0) return panel("class", "Class", html`<p class="empty">No students yet. Import a roster, or <a href="#users">create an invitation</a>.</p>`);
+  if (list.students.length === 0)
+    return panel(
+      "class",
+      "Class",
+      html`<p class="empty">No students yet. Import a roster, or <a href="#users">create an invitation</a>.</p>`,
+    );
   const groups = groupsOf(list.students);
-  const [words, place] = [folded(shown.search).split(/[\s,]+/u).filter(Boolean), ORDERS[shown.order]];
-  const found = students.filter(({ name, user, number }) => words.every((word) => folded(`${name} ${user} ${number}`).includes(word)));
+  const [words, place] = [
+    folded(shown.search)
+      .split(/[\s,]+/u)
+      .filter(Boolean),
+    ORDERS[shown.order],
+  ];
+  const found = students.filter(({ name, user, number }) =>
+    words.every((word) => folded(`${name} ${user} ${number}`).includes(word)),
+  );
   const rows = found.sort((one, other) => place(one) - place(other)).slice(0, shown.rows);
   return panel(
     "class",
@@ -139,12 +168,20 @@ function studentsPanel(list, students, group, fault) {
           ${jump("Import", ".class + *")} ${students.length > 0 ? [jump("Login cards", ".panel.cards"), jump("Actions", ".class-actions")] : ""}
         </p>
       </div>
-      ${table(COLUMNS, rows, ({ user }) => user, (student) => row(student, list, groups), "No student matches.")}
-      ${rows.length < found.length
-        ? html`<p class="buttons">
+      ${table(
+        COLUMNS,
+        rows,
+        ({ user }) => user,
+        (student) => row(student, list, groups),
+        "No student matches.",
+      )}
+      ${
+        rows.length < found.length
+          ? html`<p class="buttons">
             <button @click=${() => choose({ rows: shown.rows + PAGE_ROWS })}>Show more</button> <span class="faint">${whole(rows.length)} of ${whole(found.length)}</span>
           </p>`
-        : ""}`,
+          : ""
+      }`,
   );
 }
 

@@ -36,9 +36,14 @@ const PROBLEMS = new Map([
 function evidence({ symbol, priceCents, priceTimeMillis, problem }) {
   const halt = haltOf(symbol);
   if (problem !== "SYMBOL_HALTED" && halt?.reason !== "move") {
-    return priceCents ? html`<p>The closing has fetched ${dollars(priceCents)}, dated ${moment(priceTimeMillis)}.</p>` : "";
+    return priceCents
+      ? html`<p>The closing has fetched ${dollars(priceCents)}, dated ${moment(priceTimeMillis)}.</p>`
+      : "";
   }
-  const move = halt?.reason === "move" ? ` after a move from ${dollars(halt.fromPriceCents)} to ${dollars(halt.toPriceCents)}` : "";
+  const move =
+    halt?.reason === "move"
+      ? ` after a move from ${dollars(halt.fromPriceCents)} to ${dollars(halt.toPriceCents)}`
+      : "";
   return html`<p class="caution">${symbol} is halted${move}. If it has split, cancel and enter the split instead: accounts still hold the old shares.</p>`;
 }
 
@@ -52,11 +57,18 @@ async function decide(stock) {
   const typed = await confirmed(`Decide the price of ${symbol}`, body, "Set price", ({ price }) => MONEY.read(price));
   if (typed === null) return;
   const priceCents = MONEY.read(typed.price);
-  await call("SetClosingPrice", actor(), { symbol, priceCents }, ORIGIN, () => `${symbol} counts at ${dollars(priceCents)}.`);
+  await call(
+    "SetClosingPrice",
+    actor(),
+    { symbol, priceCents },
+    ORIGIN,
+    () => `${symbol} counts at ${dollars(priceCents)}.`,
+  );
 }
 
 /** @param {ClosingPrice | undefined} stock */
-const decideButton = (stock) => stock && action("Decide price", () => decide(stock), { label: `Decide price of ${stock.symbol}` });
+const decideButton = (stock) =>
+  stock && action("Decide price", () => decide(stock), { label: `Decide price of ${stock.symbol}` });
 
 /** @param {string} accept as in CorrectRankingRequest @param {boolean} isEmpty */
 function acceptButton(accept, isEmpty) {
@@ -68,7 +80,8 @@ function acceptButton(accept, isEmpty) {
 }
 
 /** @param {string | undefined} cents @param {string} millis */
-const datedPrice = (cents, millis) => (cents === undefined ? "none" : html`${dollars(cents)} <small>${moment(millis)}</small>`);
+const datedPrice = (cents, millis) =>
+  cents === undefined ? "none" : html`${dollars(cents)} <small>${moment(millis)}</small>`;
 
 /** @param {ClosingPrice[]} stocks those that have only a price from after the close */
 function priceSets(stocks) {
@@ -114,10 +127,12 @@ function decisions(stocks) {
     ${priceSets(stocks.filter(({ problem }) => problem === "AFTER_CLOSE"))}
     <div ?hidden=${single.length === 0}>
       <h3>Decide these one by one</h3>
-      ${halted.length === 0
-        ? ""
-        : html`<p class="note">For a halted stock, enter its split. If it has not split, resume it.</p>
-            ${haltTable(halted, (symbol) => decideButton(single.find((stock) => stock.symbol === symbol)))}`}
+      ${
+        halted.length === 0
+          ? ""
+          : html`<p class="note">For a halted stock, enter its split. If it has not split, resume it.</p>
+            ${haltTable(halted, (symbol) => decideButton(single.find((stock) => stock.symbol === symbol)))}`
+      }
       ${waitingStocks(single.filter(({ symbol }) => !haltOf(symbol)))}
       ${single.some(({ problem }) => problem === "IN_DOUBT") ? html`<p class="buttons">${acceptButton("fetched", false)}</p>` : ""}
     </div>
@@ -126,7 +141,9 @@ function decisions(stocks) {
 
 /** Folded, so that a phone still shows the ranking. @param {ClosingPrice[]} stocks */
 const undecided = (stocks) =>
-  stocks.length === 0 ? "" : html`<details><summary>An administrator decides ${whole(stocks.length)} of the prices</summary>${waitingStocks(stocks)}</details>`;
+  stocks.length === 0
+    ? ""
+    : html`<details><summary>An administrator decides ${whole(stocks.length)} of the prices</summary>${waitingStocks(stocks)}</details>`;
 
 /** @param {import("./call-types.js").Closing} closing @param {ClosingPage} page */
 function pricing(closing, { prices, timeMillis }) {

@@ -15,7 +15,11 @@ import { isOperator, isTrading, state } from "./state.js";
  * @typedef {import("./state.js").Node} Node
  */
 
-const SIGNS = new Map([["good", "●"], ["warning", "▲"], ["trouble", "■"]]);
+const SIGNS = new Map([
+  ["good", "●"],
+  ["warning", "▲"],
+  ["trouble", "■"],
+]);
 
 /** Nodes are not asked at the same moment: so many entries may come in between. */
 const LAG_SHOWN = 100;
@@ -46,7 +50,11 @@ const nodes = (now) =>
       </tr>
     </thead>
     <tbody>
-      ${repeat(now.nodes, ({ id }) => id, (node) => row(node, now))}
+      ${repeat(
+        now.nodes,
+        ({ id }) => id,
+        (node) => row(node, now),
+      )}
     </tbody>
   </table>`;
 
@@ -99,16 +107,22 @@ function row(node, now) {
     <td data-heading="Role">
       <span class=${standing(node)}>${does(node, now)}</span>
       ${node.problems.map(
-        ({ cause, detail }) => html`<p class="node-problem"><strong>▲ ${cause}</strong> <span class="faint">${detail}</span></p>`,
+        ({ cause, detail }) =>
+          html`<p class="node-problem"><strong>▲ ${cause}</strong> <span class="faint">${detail}</span></p>`,
       )}
     </td>
     <td data-heading="Log index" class="number">
       ${whole(node.logIndex)}<span class="faint">${node.lag > LAG_SHOWN ? `${whole(node.lag)} behind` : ""}</span>
     </td>
     <td data-heading="State hash">${sameness(node)}</td>
-    ${node.answers
-      ? hostCells(node.host, minute.map((then) => (then?.answers ? then.host : undefined)))
-      : html`<td colspan="5" class="faint">no data</td>`}
+    ${
+      node.answers
+        ? hostCells(
+            node.host,
+            minute.map((then) => (then?.answers ? then.host : undefined)),
+          )
+        : html`<td colspan="5" class="faint">no data</td>`
+    }
   </tr>`;
 }
 

@@ -34,7 +34,8 @@ export const nameOf = (kind) => COMMANDS.find((command) => command.kind === kind
 
 /** @param {Answer} answer @returns {string} what became of it */
 export function words(answer) {
-  if (answer.kind === "done") return (answer.text ?? done(answer)) + (answer.warning ? ` Warning: ${answer.warning}` : "");
+  if (answer.kind === "done")
+    return (answer.text ?? done(answer)) + (answer.warning ? ` Warning: ${answer.warning}` : "");
   return answer.kind === "retry" ? `Nothing happened: ${answer.message.replace(/^[A-Z_]+: /u, "")}.` : refused(answer);
 }
 
@@ -59,11 +60,15 @@ function done({ command, symbol, shares, price, amount, sourceTime }) {
     case "CANCEL_SELL":
       return `Canceled: ${order}.`;
     case "SET_BUY_AMOUNT":
-      return price ? `Order placed: buy ${size} at ${money(price)} or less. ${FILLS}` : `${money(amount)} set aside to buy ${symbol}.`;
+      return price
+        ? `Order placed: buy ${size} at ${money(price)} or less. ${FILLS}`
+        : `${money(amount)} set aside to buy ${symbol}.`;
     case "SET_BUY_TRIGGER":
       return `Buys ${symbol} once one costs ${money(amount)} or less. ${FILLS}`;
     case "SET_SELL_AMOUNT":
-      return price ? `Order placed: sell ${size} at ${money(price)} or more. ${FILLS}` : `${money(amount)} worth of ${symbol} are to be sold.`;
+      return price
+        ? `Order placed: sell ${size} at ${money(price)} or more. ${FILLS}`
+        : `${money(amount)} worth of ${symbol} are to be sold.`;
     case "SET_SELL_TRIGGER":
       return `Sells ${whole(shares ?? 0)} ${symbol} once one costs ${money(amount)} or more. ${FILLS}`;
     case "CANCEL_SET_BUY":

@@ -54,10 +54,16 @@ async function readCompanies(method, request) {
 }
 
 /** @param {string} text @returns {Promise<Company[]>} the best match first */
-export const searchCompanies = async (text) => (await readCompanies("SearchCompanies", { text, limit: MATCHES_MAX })).companies;
+export const searchCompanies = async (text) =>
+  (await readCompanies("SearchCompanies", { text, limit: MATCHES_MAX })).companies;
 
 /** The shipped list, by sector and name. */
-export const directory = () => polled("directory", DIRECTORY_MILLIS, async () => (await readCompanies("ListCompanies", { withoutPrices: true })).companies);
+export const directory = () =>
+  polled(
+    "directory",
+    DIRECTORY_MILLIS,
+    async () => (await readCompanies("ListCompanies", { withoutPrices: true })).companies,
+  );
 
 /** Stocks that were shown without a name. @type {Set<string>} */
 const wanted = new Set();
@@ -70,7 +76,8 @@ async function readNames() {
   wanted.clear();
   try {
     await readCompanies("ListCompanies", { symbols, withoutPrices: true });
-    for (const symbol of symbols) if (!companies.has(symbol)) remember(companies, symbol, { symbol, name: "", sector: "", fromPath: false });
+    for (const symbol of symbols)
+      if (!companies.has(symbol)) remember(companies, symbol, { symbol, name: "", sector: "", fromPath: false });
     isReadingNames = false;
   } catch {
     // Symbols stand alone until then.
@@ -105,7 +112,11 @@ export function companyName(symbol) {
 /** @param {string} symbol @param {string | undefined} cents @param {string | undefined} time @param {string | undefined} previous */
 function keepPrice(symbol, cents, time, previous) {
   const previousCents = previous === undefined ? undefined : Number(previous);
-  remember(prices, symbol, cents === undefined ? undefined : { cents: Number(cents), time: Number(time), previousCents });
+  remember(
+    prices,
+    symbol,
+    cents === undefined ? undefined : { cents: Number(cents), time: Number(time), previousCents },
+  );
 }
 
 /** From the latest list or series that had the symbol, so that all parts of the page agree. @param {string} symbol */
@@ -119,7 +130,8 @@ export const shownPrice = (symbol) => prices.get(stockOf(symbol));
 export const pollPrices = (symbols) =>
   polled(`shown prices ${symbols.join(" ")}`, AGAIN_MILLIS, async () => {
     const list = await readCompanies("ListCompanies", { symbols });
-    for (const company of list.companies) keepPrice(company.symbol, company.priceCents, company.priceTimeMillis, company.previousCloseCents);
+    for (const company of list.companies)
+      keepPrice(company.symbol, company.priceCents, company.priceTimeMillis, company.previousCloseCents);
     return { isIncomplete: list.incomplete };
   });
 

@@ -41,14 +41,18 @@ function obvious({ text, options: [first] }) {
 async function find(text) {
   const symbol = typedSymbol(text);
   const namesExchange = symbolFault(symbol) === "" && stockOf(symbol) !== symbol.replace(/[.:/-]+/gu, ".");
-  return matchesOf(text, await searchCompanies(namesExchange ? stockOf(symbol) : text.trim().replace(/^\$/u, "")).catch(() => null));
+  return matchesOf(
+    text,
+    await searchCompanies(namesExchange ? stockOf(symbol) : text.trim().replace(/^\$/u, "")).catch(() => null),
+  );
 }
 
 /** @param {string} text @param {Option[] | null} found null without an answer @returns {Matches} */
 function matchesOf(text, found) {
   const symbol = typedSymbol(text);
   const options = (found ?? []).filter((company) => symbolFault(company.symbol) === "");
-  if (symbolFault(symbol) === "" && !options.some((option) => isTicker(option, text))) options.push({ symbol, name: "" });
+  if (symbolFault(symbol) === "" && !options.some((option) => isTicker(option, text)))
+    options.push({ symbol, name: "" });
   return { text, options, hasFailed: found === null };
 }
 
@@ -208,7 +212,9 @@ export class CompanySearch {
     const from = this.#active ? options.indexOf(this.#active) : Math.min(0, -step);
     this.#active = options.at((from + step) % options.length);
     change({});
-    requestAnimationFrame(() => document.querySelector(`#${this.#id}-list [aria-selected=true]`)?.scrollIntoView({ block: "nearest" }));
+    requestAnimationFrame(() =>
+      document.querySelector(`#${this.#id}-list [aria-selected=true]`)?.scrollIntoView({ block: "nearest" }),
+    );
   }
 
   async #enter() {
@@ -238,7 +244,8 @@ export class CompanySearch {
     const shown = this.#shown;
     if (shown === null) return "Searching…";
     if (shown.hasFailed) return "The search does not answer. A ticker still works.";
-    if (shown.options.every(({ name }) => name === "")) return `No company found. ${symbolFault(typedSymbol(shown.text))}`;
+    if (shown.options.every(({ name }) => name === ""))
+      return `No company found. ${symbolFault(typedSymbol(shown.text))}`;
     return this.#needsChoice ? "Choose from this list first." : "";
   }
 
@@ -271,7 +278,11 @@ export class CompanySearch {
       <div class="matches" @mousedown=${(/** @type {Event} */ event) => event.preventDefault()}>
         <p role="status">${this.isOpen ? this.#status() : ""}</p>
         <ul id="${id}-list" role="listbox" aria-label="Companies" ?hidden=${options.length === 0}>
-          ${repeat(options, ({ symbol }) => symbol, (option, i) => this.#option(option, i))}
+          ${repeat(
+            options,
+            ({ symbol }) => symbol,
+            (option, i) => this.#option(option, i),
+          )}
         </ul>
       </div>
     </div>`;

@@ -33,7 +33,8 @@ const BACK = html`<a class="back" href="#market">‹ All companies</a>`;
 
 /** @param {string} symbol */
 export function companyPage(symbol) {
-  if (symbolFault(symbol) !== "") return html`<section class="panel company">${BACK} <p class="fault">This address names no symbol. ${symbolFault(symbol)}</p></section>`;
+  if (symbolFault(symbol) !== "")
+    return html`<section class="panel company">${BACK} <p class="fault">This address names no symbol. ${symbolFault(symbol)}</p></section>`;
   const company = companyOf(symbol);
   const chart = seriesChart(symbol);
   const series = priceSeries(symbol, state.range).value;
@@ -41,7 +42,9 @@ export function companyPage(symbol) {
   if (series && series.logged.length + series.simulated.length + series.beforeStart.length === 0) pollPrices([symbol]);
   const price = shownPrice(symbol);
   const isWatched = watched().includes(symbol);
-  const notices = [haltNotice(symbol), company?.name === "" && `No list of companies has the symbol ${symbol}.`].filter(Boolean);
+  const notices = [haltNotice(symbol), company?.name === "" && `No list of companies has the symbol ${symbol}.`].filter(
+    Boolean,
+  );
   return html`<article class="company" aria-labelledby="company">
     <section class="panel">
       <div class="company-bar">
@@ -78,7 +81,8 @@ function position(symbol, price) {
     forget("ticket");
     // A review that was never sent gives way.
     if (state.review && "shares" in state.review && !state.review.isInDoubt) change({ review: null });
-    location.hash = state.person === "" || state.person === state.who?.user ? "trade" : `trade/${encodeURIComponent(state.person)}`;
+    location.hash =
+      state.person === "" || state.person === state.who?.user ? "trade" : `trade/${encodeURIComponent(state.person)}`;
     change({ view: "trade" });
     showTicket({ ...NEW_TICKET, side, symbol });
     if (state.person === "") requestAnimationFrame(() => document.forms.namedItem("whose")?.person.focus());
@@ -89,12 +93,14 @@ function position(symbol, price) {
       ${held ? figures(held, price) : html`<p class="faint">${state.person === "" || state.isAccountThere ? `No shares of ${symbol}.` : "Reading the account…"}</p>`}
       ${open.length > 0 ? html`<p class="waiting">Not filled yet: ${open.length > 1 ? `${open.length} orders` : open[0].name}.</p>` : ""}
     </div>
-    ${mayTrade()
-      ? html`<div class="deal">
+    ${
+      mayTrade()
+        ? html`<div class="deal">
           <button class="main buy" @click=${() => order("BUY")}>Buy</button>
           <button class="main sell" ?disabled=${!held} @click=${() => order("SELL")}>Sell</button>
         </div>`
-      : ""}
+        : ""
+    }
   </section>`;
 }
 

@@ -11,7 +11,8 @@ export const closes = () => Number(rules()?.closesMillis ?? 0);
 export const now = () => (state.isAccountThere ? logTime() : (state.frames.at(-1)?.timeMillis ?? 0));
 
 /** Trading is bounded in time, or everybody gets the same cash and no more. */
-export const isContest = () => opens() + closes() > 0 || (rules()?.deposits === "administrators" && Number(rules()?.startingCashCents) > 0);
+export const isContest = () =>
+  opens() + closes() > 0 || (rules()?.deposits === "administrators" && Number(rules()?.startingCashCents) > 0);
 
 export const hasOpened = () => now() >= opens();
 export const hasClosed = () => closes() > 0 && now() > closes();

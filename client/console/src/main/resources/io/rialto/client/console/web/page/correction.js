@@ -24,11 +24,17 @@ const priceField = ({ symbol, priceCents, priceTimeMillis, warning }) =>
   </label>`;
 
 /** @param {string} legend @param {unknown[]} fields */
-const group = (legend, fields) => (fields.length === 0 ? "" : html`<fieldset><legend>${legend}</legend><div>${fields}</div></fieldset>`);
+const group = (legend, fields) =>
+  fields.length === 0 ? "" : html`<fieldset><legend>${legend}</legend><div>${fields}</div></fieldset>`;
 
 /** @param {string} verb @param {string[]} users */
 const userFields = (verb, users) =>
-  group(verb, users.map((user) => html`<label><input type="checkbox" name="${verb} ${user}" aria-label="${verb} ${user}">${user}</label>`));
+  group(
+    verb,
+    users.map(
+      (user) => html`<label><input type="checkbox" name="${verb} ${user}" aria-label="${verb} ${user}">${user}</label>`,
+    ),
+  );
 
 /** @param {Stock[]} stocks @param {RankingPage} ranking */
 const fields = (stocks, { accounts, leftOut }) =>
@@ -38,16 +44,23 @@ const fields = (stocks, { accounts, leftOut }) =>
         ${group("Final prices", stocks.map(priceField))}
         <p class="note">An empty field keeps its price. If a stock has split, give the price of a share as it was held when the ranking was stored.</p>
       </div>
-      <div>${userFields("Leave out", accounts.map(({ portfolio }) => portfolio.user))} ${userFields("Put back", leftOut)}</div>
+      <div>${userFields(
+        "Leave out",
+        accounts.map(({ portfolio }) => portfolio.user),
+      )} ${userFields("Put back", leftOut)}</div>
     </div>
-    ${Math.max(stocks.length, accounts.length, leftOut.length) < SHOWN_MAX
-      ? ""
-      : html`<p class="note">Each list has the first ${whole(SHOWN_MAX)}. For others, use <code>./rialto ranking --final</code>.</p>`}`;
+    ${
+      Math.max(stocks.length, accounts.length, leftOut.length) < SHOWN_MAX
+        ? ""
+        : html`<p class="note">Each list has the first ${whole(SHOWN_MAX)}. For others, use <code>./rialto ranking --final</code>.</p>`
+    }`;
 
 /** Throws for bad input. @param {Record<string, string>} typed */
 function requestOf(typed) {
   const named = (/** @type {string} */ prefix) =>
-    Object.keys(typed).filter((name) => name.startsWith(prefix) && typed[name] !== "").map((name) => name.slice(prefix.length));
+    Object.keys(typed)
+      .filter((name) => name.startsWith(prefix) && typed[name] !== "")
+      .map((name) => name.slice(prefix.length));
   const prices = named("price ").map((symbol) => {
     try {
       return { symbol, priceCents: MONEY.read(typed[`price ${symbol}`]) };
@@ -58,7 +71,8 @@ function requestOf(typed) {
   const request = { prices, leaveOut: named("Leave out "), putBack: named("Put back ") };
   const longest = Math.max(...Object.values(request).map((list) => list.length));
   if (longest === 0) throw new Error("Enter a new price, or choose a user.");
-  if (longest > ITEMS_MAX) throw new Error(`One correction has at most ${ITEMS_MAX} prices, and ${ITEMS_MAX} users of each kind.`);
+  if (longest > ITEMS_MAX)
+    throw new Error(`One correction has at most ${ITEMS_MAX} prices, and ${ITEMS_MAX} users of each kind.`);
   return request;
 }
 
@@ -66,7 +80,9 @@ function requestOf(typed) {
 async function readStocks({ closing, warnings = [] }) {
   const { prices } = await query("GetClosing", { number: closing?.number, limit: SHOWN_MAX });
   const reasons = new Map(warnings.map(({ symbol, reason }) => [symbol, reason]));
-  return prices.map((price) => ({ ...price, warning: reasons.get(price.symbol) ?? "" })).sort((one, other) => Number(!one.warning) - Number(!other.warning));
+  return prices
+    .map((price) => ({ ...price, warning: reasons.get(price.symbol) ?? "" }))
+    .sort((one, other) => Number(!one.warning) - Number(!other.warning));
 }
 
 export async function correctRanking() {
@@ -74,10 +90,17 @@ export async function correctRanking() {
   try {
     /** @type {RankingPage} */
     const ranking = await query("GetRanking", { final: true, limit: SHOWN_MAX });
-    const typed = await confirmed("Correct the final ranking", fields(await readStocks(ranking), ranking), "Apply correction", requestOf);
+    const typed = await confirmed(
+      "Correct the final ranking",
+      fields(await readStocks(ranking), ranking),
+      "Apply correction",
+      requestOf,
+    );
     if (typed === null) return;
     await call("CorrectRanking", actor(), requestOf(typed), ORIGIN, ({ corrections }) =>
-      corrections === ranking.closing?.corrections ? "That changes nothing in the final ranking." : "The final ranking is corrected.",
+      corrections === ranking.closing?.corrections
+        ? "That changes nothing in the final ranking."
+        : "The final ranking is corrected.",
     );
   } catch (failure) {
     tell(failure);

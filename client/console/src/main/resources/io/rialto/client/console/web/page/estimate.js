@@ -23,9 +23,13 @@ const RESERVE_PERCENT = 105n;
 /** @param {string} symbol in upper case @returns {string} why the cluster would refuse it; empty if it would not */
 export function symbolFault(symbol) {
   if (state.frames.at(-1)?.symbols === "course") {
-    return /^[A-Z]{0,3}$/u.test(symbol) ? "" : "A symbol has 1 to 3 letters, until an operator runs: rialto cluster symbols exchange";
+    return /^[A-Z]{0,3}$/u.test(symbol)
+      ? ""
+      : "A symbol has 1 to 3 letters, until an operator runs: rialto cluster symbols exchange";
   }
-  return /^([A-Z0-9^][A-Z0-9.\-:/^&]{0,19})?$/u.test(symbol) ? "" : "A symbol has up to 20 letters, digits and . - : / ^ &";
+  return /^([A-Z0-9^][A-Z0-9.\-:/^&]{0,19})?$/u.test(symbol)
+    ? ""
+    : "A symbol has up to 20 letters, digits and . - : / ^ &";
 }
 
 /** @param {Ticket} ticket */
@@ -40,12 +44,16 @@ export const isInShares = (ticket) => ticket.unit === "shares";
 /** @param {string} typed @returns {{ amount: string, fault: string }} */
 function parseShares(typed) {
   const digits = /^\d{1,3}(,\d{3})+$/u.test(typed) ? typed.replaceAll(",", "") : typed;
-  return /^([1-9]\d{0,11})?$/u.test(digits) ? { amount: digits, fault: "" } : { amount: "", fault: "Shares are a whole number from 1." };
+  return /^([1-9]\d{0,11})?$/u.test(digits)
+    ? { amount: digits, fault: "" }
+    : { amount: "", fault: "Shares are a whole number from 1." };
 }
 
 /** A buy whose price has no upper limit reserves a margin. @param {Terms} terms @param {bigint} total cents */
 export const reserveOf = ({ side, type, symbol }, total) =>
-  side === "BUY" && (type === "stop" || (type === "market" && waitsForPrice(symbol))) ? (total * RESERVE_PERCENT + 99n) / 100n : total;
+  side === "BUY" && (type === "stop" || (type === "market" && waitsForPrice(symbol)))
+    ? (total * RESERVE_PERCENT + 99n) / 100n
+    : total;
 
 /** @param {string} symbol */
 export const waitsForPrice = (symbol) => isNextPrice() || isOldPrice(symbol);
@@ -75,7 +83,9 @@ export function estimate(ticket, power = null) {
   const isFirm = isLimit || logTime() - (quote?.fetchedAt ?? 0) < QUOTE_MILLIS;
   const firmTotal = isFirm ? total : null;
   const needed = inShares || size.amount === "" || firmTotal !== null ? firmTotal : BigInt(cents(size.amount));
-  const lack = isComplete ? excess(ticket, firmTotal, power) || shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
+  const lack = isComplete
+    ? excess(ticket, firmTotal, power) || shortage(ticket, isFirm || inShares ? shares : null, needed, price)
+    : "";
   const minimum = ticket.side === "BUY" ? Number(rules()?.minimumPriceCents ?? 0) : 0;
   const tooLow = isFirm && price > 0 && price < minimum ? `The rules allow no buys below ${dollars(minimum)}.` : "";
   const ruleFault = haltNotice(ticket.symbol) || tooLow;
@@ -115,7 +125,8 @@ function shortage(ticket, shares, needed, price) {
   }
   const power = BigInt(cents(account.available));
   if (needed === null || reserveOf(ticket, needed) <= power) return "";
-  const margin = needed > power ? "" : ` This order reserves ${dollars(reserveOf(ticket, needed))}, in case the price rises.`;
+  const margin =
+    needed > power ? "" : ` This order reserves ${dollars(reserveOf(ticket, needed))}, in case the price rises.`;
   return `Your buying power is ${moneyOfCents(power)}.${margin}`;
 }
 
@@ -126,8 +137,14 @@ export function warnings(ticket, limit) {
   const isLimit = ticket.type === "limit";
   if (quote === undefined) return [`${ticket.symbol} has no price yet, so this order may execute ${when}.`];
   if (logTime() - quote.fetchedAt >= QUOTE_MILLIS) {
-    return [`The last price was fetched ${period(logTime() - quote.fetchedAt)} ago, so this order may execute ${when}.`];
+    return [
+      `The last price was fetched ${period(logTime() - quote.fetchedAt)} ago, so this order may execute ${when}.`,
+    ];
   }
   const isReached = isLimit === (ticket.side === "BUY") ? cents(quote.price) <= limit : cents(quote.price) >= limit;
-  return isReached ? [`The last price is ${money(quote.price)}, so this order would execute ${when}. It is not a ${isLimit ? "stop" : "limit"} order.`] : [];
+  return isReached
+    ? [
+        `The last price is ${money(quote.price)}, so this order would execute ${when}. It is not a ${isLimit ? "stop" : "limit"} order.`,
+      ]
+    : [];
 }

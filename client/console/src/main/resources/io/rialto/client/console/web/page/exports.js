@@ -21,7 +21,8 @@ export async function freshPrices(progress) {
     const refresh = await query("RefreshPrices", { sinceMillis });
     const { waiting, stocks, logIndex } = refresh;
     if (waiting !== lastWaiting) movedAt = performance.now();
-    const problem = refresh.problem || (performance.now() - movedAt > STANDSTILL_MILLIS_MAX ? "none has come for six minutes" : "");
+    const problem =
+      refresh.problem || (performance.now() - movedAt > STANDSTILL_MILLIS_MAX ? "none has come for six minutes" : "");
     const lacking = `${whole(Number(waiting))} of ${whole(Number(stocks))} held stocks`;
     if (waiting === "0" || problem) {
       progress("");
@@ -38,5 +39,6 @@ export async function freshPrices(progress) {
 async function acceptOldPrices(lacking, problem) {
   const body = html`<p>${lacking} have no fresh price: ${problem}.</p>
     <p class="caution">At the old prices, the ranking may name the wrong leader.</p>`;
-  if (!(await confirmed("Download with old prices?", body, "Use old prices"))) throw new Error(`${lacking} have no fresh price.`);
+  if (!(await confirmed("Download with old prices?", body, "Use old prices")))
+    throw new Error(`${lacking} have no fresh price.`);
 }

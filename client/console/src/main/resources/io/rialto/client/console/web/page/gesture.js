@@ -20,7 +20,10 @@ const tops = new WeakMap();
 function pause(element) {
   clearTimeout(pauses.get(element));
   element.setAttribute("data-paused", "");
-  pauses.set(element, setTimeout(() => element.removeAttribute("data-paused"), SETTLE_MILLIS));
+  pauses.set(
+    element,
+    setTimeout(() => element.removeAttribute("data-paused"), SETTLE_MILLIS),
+  );
 }
 
 /** Scrolling does not change it. @param {Element | null} element @returns {number} */
@@ -28,14 +31,22 @@ const topOf = (element) => (element instanceof HTMLElement ? element.offsetTop +
 
 /** Rows are measured, because a banner or another table moves them too. The keyboard needs no pause: focus moves with its row. */
 function pauseMovedRows() {
-  const rows = [...document.querySelectorAll(":is(tbody tr, li):has(button), [role=option]")].map((row) => ({ row, top: topOf(row) }));
+  const rows = [...document.querySelectorAll(":is(tbody tr, li):has(button), [role=option]")].map((row) => ({
+    row,
+    top: topOf(row),
+  }));
   for (const { row, top } of rows) {
     if (Math.abs(top - (tops.get(row) ?? Infinity)) >= MOVE_PIXELS_MIN) pause(row);
     tops.set(row, top);
   }
 }
 
-new MutationObserver(pauseMovedRows).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ["open", "data-section"] });
+new MutationObserver(pauseMovedRows).observe(document.body, {
+  subtree: true,
+  childList: true,
+  characterData: true,
+  attributeFilter: ["open", "data-section"],
+});
 addEventListener("resize", pauseMovedRows);
 
 export function settle() {

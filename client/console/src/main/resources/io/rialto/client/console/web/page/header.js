@@ -34,7 +34,11 @@ export function header(current) {
       <h1 class=${contestName() && "named"}>${contestName() || "Rialto"}</h1>
       ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}
       <nav aria-label="Tabs">
-        ${repeat(tabs(), ({ view }) => view, ({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
+        ${repeat(
+          tabs(),
+          ({ view }) => view,
+          ({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`,
+        )}
       </nav>
       <p id="source">${isTrading() ? sourceName() : ""}</p>
       ${connection()} ${who?.isClosed && who.user !== "" ? userMenu(who.user) : ""}
@@ -56,7 +60,8 @@ function connection() {
 
 /** @param {string} user */
 function userMenu(user) {
-  const close = (/** @type {Event} */ event) => /** @type {Element} */ (event.target).closest("details")?.removeAttribute("open");
+  const close = (/** @type {Event} */ event) =>
+    /** @type {Element} */ (event.target).closest("details")?.removeAttribute("open");
   return html`<details class="menu">
     <summary>${user}</summary>
     <div class="panel"><a href="#password" @click=${close}>Change password</a> <button @click=${logOut}>Log out</button></div>
@@ -73,7 +78,10 @@ function priceOutage() {
   if (!isTrading()) return "";
   const now = state.frames.at(-1);
   const cause = now?.prices?.outageText ?? "";
-  return now?.prices?.uncheckedText || (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "");
+  return (
+    now?.prices?.uncheckedText ||
+    (now?.hasPrices === false ? `No prices: quotes fail, and orders do not fill. ${cause}`.trim() : "")
+  );
 }
 
 function outage() {
@@ -91,7 +99,13 @@ function halted(current) {
   const moved = (isAdministrator() ? halts() : []).filter(({ reason }) => reason === "move");
   return [
     stockBanner("halted", "A price move has halted", moved, "Enter a split, or resume trading.", current),
-    stockBanner("dropped", "The price source has dropped", droppedStocks(), "Settle what was renamed or delisted.", current),
+    stockBanner(
+      "dropped",
+      "The price source has dropped",
+      droppedStocks(),
+      "Settle what was renamed or delisted.",
+      current,
+    ),
   ];
 }
 

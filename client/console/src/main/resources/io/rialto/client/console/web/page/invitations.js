@@ -37,7 +37,14 @@ const create = (event) =>
 
 /** @param {string} id */
 async function revoke(id) {
-  if (!(await confirmed(`Revoke invitation ${id}?`, "Its link stops working. Those who have joined keep their accounts.", "Revoke"))) return;
+  if (
+    !(await confirmed(
+      `Revoke invitation ${id}?`,
+      "Its link stops working. Those who have joined keep their accounts.",
+      "Revoke",
+    ))
+  )
+    return;
   await apply("revoke-invitation", { id }, () => {
     if (created?.id === id) created = null;
     return "The invitation is revoked.";

@@ -11,7 +11,8 @@ import { textCell } from "./csv.js";
  */
 
 /** A client id is the user's own text, and comes last. @param {AuditEvent | undefined} event @returns {Record<string, string>} */
-const fieldsOf = (event) => Object.fromEntries(new URLSearchParams(event?.debugMessage?.split(" clientId=")[0].replaceAll(" ", "&")));
+const fieldsOf = (event) =>
+  Object.fromEntries(new URLSearchParams(event?.debugMessage?.split(" clientId=")[0].replaceAll(" ", "&")));
 
 /** @param {AuditEvent | undefined} event @param {string} name @returns {number} 0 unless it is a command's debugEvent with that figure */
 const figure = (event, name) => (fieldsOf(event).status ? 0 : Number(fieldsOf(event)[name] ?? 0));
@@ -46,7 +47,17 @@ const at = (price) => (price ? ` at ${money(price)}` : "");
 
 /** @param {AuditEvent} event a debugEvent @returns {Entry[]} of a transfer, or of a change of an order other than its fill */
 function outcomeOf(event) {
-  const { transfer, status, type, shares = "0", amount = "", reason = "", price, fills, cancelRequested } = fieldsOf(event);
+  const {
+    transfer,
+    status,
+    type,
+    shares = "0",
+    amount = "",
+    reason = "",
+    price,
+    fills,
+    cancelRequested,
+  } = fieldsOf(event);
   const why = reason && `: ${reason.toLowerCase().replaceAll("_", " ")}`;
   if (transfer) return [entry(event, KINDS[status] ?? KINDS[type], { amount, detail: why && type + why })];
   // Its fill follows at once.
@@ -68,7 +79,9 @@ function triggerChangeOf(event, before, side) {
   const what = `limit ${side.toLowerCase()}`;
   if (event.command === `CANCEL_SET_${side}`) return [entry(event, "Canceled", { amount: "", detail: what })];
   const limit = event.command === `SET_${side}_TRIGGER` ? event.funds : fieldsOf(before).limit;
-  return limit ? [entry(event, "Placed", { shares: figure(before, "shares"), amount: "", detail: what + at(limit) })] : [];
+  return limit
+    ? [entry(event, "Placed", { shares: figure(before, "shares"), amount: "", detail: what + at(limit) })]
+    : [];
 }
 
 /** @param {AuditEvent[]} events of whole, consecutive log entries @returns {Entry[]} oldest first */
@@ -116,7 +129,9 @@ export function csv(user, entries, notice = "") {
   const lines = entries.map((entry) => {
     const { time, kind, symbol, shares, amount, detail } = entry;
     const figures = [shares || "", priceOf(entry).replaceAll(",", ""), amount];
-    return [new Date(time).toISOString(), textCell(user), kind, textCell(symbol), ...figures, textCell(detail)].join(",");
+    return [new Date(time).toISOString(), textCell(user), kind, textCell(symbol), ...figures, textCell(detail)].join(
+      ",",
+    );
   });
   if (notice) lines.unshift(`,${textCell(user)},Omitted,,,,,${textCell(notice)}`);
   return ["time,account,activity,symbol,shares,price,amount,detail", ...lines, ""].join("\r\n");

@@ -28,7 +28,8 @@ export const isAnonymous = () => state.who?.isClosed === true && state.who.user 
 export const invitationInAddress = () => /^#join=([\w-]+)/u.exec(location.hash)?.[1] ?? "";
 
 /** Whose account the page's address names; empty for nobody's. */
-export const personInAddress = () => (/^#(?:market|service)/u.test(location.hash) ? "" : decodeURIComponent(location.hash.split("/")[1] ?? ""));
+export const personInAddress = () =>
+  /^#(?:market|service)/u.test(location.hash) ? "" : decodeURIComponent(location.hash.split("/")[1] ?? "");
 
 /** Asks who the browser's log-in is, again until a node tells. */
 export async function learnWho() {
@@ -89,22 +90,37 @@ const entry = (call) => async (event) => {
   const fields = submitted(event);
   // Only somebody who chooses a login is helped by a suggestion.
   const isChosen = call === "sign-up" || call === "join";
-  const fault = userFault(fields.user) && !isChosen ? "Type your login, which has no spaces. If you have a login card, it is on that." : userFault(fields.user);
+  const fault =
+    userFault(fields.user) && !isChosen
+      ? "Type your login, which has no spaces. If you have a login card, it is on that."
+      : userFault(fields.user);
   say("log-in", fault);
   if (isWaiting || fault !== "") return;
   isWaiting = true;
   try {
-    const { name, message, device } = await askInTurn(call, { ...fields, remember: fields.remember === "on", device: deviceToken(fields.user) });
+    const { name, message, device } = await askInTurn(call, {
+      ...fields,
+      remember: fields.remember === "on",
+      device: deviceToken(fields.user),
+    });
     if (name !== "OK") {
-      say("log-in", (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ?? sentence(message));
+      say(
+        "log-in",
+        (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ??
+          sentence(message),
+      );
       return;
     }
     deviceToken(fields.user, device);
     // Connections show who they belong to when they are made.
-    if (["password", "card"].includes(state.view) || invitationInAddress() !== "") history.replaceState(null, "", `#${firstView()}`);
+    if (["password", "card"].includes(state.view) || invitationInAddress() !== "")
+      history.replaceState(null, "", `#${firstView()}`);
     location.reload();
   } catch (failure) {
-    say("log-in", failure instanceof Refused ? sentence(failure.message) : "The console is unreachable or busy. Try again.");
+    say(
+      "log-in",
+      failure instanceof Refused ? sentence(failure.message) : "The console is unreachable or busy. Try again.",
+    );
   } finally {
     isWaiting = false;
   }
@@ -114,7 +130,8 @@ const entry = (call) => async (event) => {
 const sentence = (message) => message.replace(/^[A-Z_]+: /u, "").replace(/^./u, (first) => first.toUpperCase());
 
 /** @param {string} text */
-const button = (text, kind = "") => html`<button class=${kind} aria-disabled=${isWaiting}>${isWaiting ? "Please wait…" : text}</button>`;
+const button = (text, kind = "") =>
+  html`<button class=${kind} aria-disabled=${isWaiting}>${isWaiting ? "Please wait…" : text}</button>`;
 
 const nameField = (hint = "") =>
   html`<label>Name
@@ -157,15 +174,17 @@ export function logIn() {
       ${nameField()} ${passwordField("Password", "current-password")} ${rememberField()}
       ${button("Log in", "main")}
     </form>
-    ${state.who?.allowsSignUp
-      ? html`<details>
+    ${
+      state.who?.allowsSignUp
+        ? html`<details>
           <summary>New here</summary>
           <form @submit=${entry("sign-up")}>
             ${nameField(NAME_RULE)} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()}
             ${button("Sign up")}
           </form>
         </details>`
-      : ""}
+        : ""
+    }
     <details>
       <summary>Forgot your password, or have a code?</summary>
       <p class="faint">Enter a reset code from an administrator.</p>

@@ -64,13 +64,15 @@ function drop() {
 }
 
 /** @param {string} title @param {unknown} body */
-const notice = (title, body) => html`<section class="panel log-in login-link" aria-labelledby="log-in"><h2 id="log-in">${title}</h2>${body}</section>`;
+const notice = (title, body) =>
+  html`<section class="panel log-in login-link" aria-labelledby="log-in"><h2 id="log-in">${title}</h2>${body}</section>`;
 
 export function loginLink() {
   const { who } = state;
   const shown = link;
   if (shown === null || who === null || state.frames.length === 0) return html`<p class="empty">Connecting…</p>`;
-  const leave = (kind = "") => action(who.user === "" ? "Log in with a password" : `Continue as ${who.user}`, drop, { kind });
+  const leave = (kind = "") =>
+    action(who.user === "" ? "Log in with a password" : `Continue as ${who.user}`, drop, { kind });
   if (shown.stage === "new" && who.user !== "") {
     return notice(
       `You are logged in as ${who.user}`,

@@ -29,7 +29,10 @@ export function machines() {
                     ${machine.answers ? "" : `unreachable for ${age((state.frames.at(-1)?.timeMillis ?? 0) - machine.heardMillis)}`}
                   </span>
                 </th>
-                ${hostCells(machine.host, state.machines.map((then) => past(then, machine.id)))}
+                ${hostCells(
+                  machine.host,
+                  state.machines.map((then) => past(then, machine.id)),
+                )}
               </tr>`,
             )}
           </tbody>
@@ -51,13 +54,15 @@ export function addHost() {
     "Host monitoring",
     html`<p class="faint">Show the CPU, memory and disk use of another Linux host on this page.</p>
       <p class="buttons"><button @click=${invite}>Add a host</button></p>
-      ${line === ""
-        ? ""
-        : html`${copyable("invitation", line)}
+      ${
+        line === ""
+          ? ""
+          : html`${copyable("invitation", line)}
             <p class="note">
               Run this on the host within ten minutes. It installs nothing, and ends with its terminal.
               ${isHere ? "This address is local: for other hosts, start a console with --listen." : ""}
-            </p>`}`,
+            </p>`
+      }`,
   );
 }
 

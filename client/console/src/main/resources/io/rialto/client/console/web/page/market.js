@@ -33,7 +33,8 @@ addEventListener("hashchange", ({ oldURL, newURL }) => {
   change({});
   requestAnimationFrame(() => {
     scrollTo(0, to === "#market" && from.startsWith("#market/") ? listScroll : 0);
-    if (!document.activeElement?.closest(".peers li")) document.getElementById("company")?.focus({ preventScroll: true });
+    if (!document.activeElement?.closest(".peers li"))
+      document.getElementById("company")?.focus({ preventScroll: true });
   });
 });
 
@@ -41,7 +42,9 @@ export function market() {
   // A contest that has closed shows no prices.
   if (state.who === null || state.frames.length === 0 || awaitsRules()) return html`<p class="empty">Connecting…</p>`;
   const symbol = symbolInAddress();
-  return symbol === "" ? overview() : html`<div class="trading exchange with-company">${companyPage(symbol)} ${isNarrow() ? "" : peers(symbol)}</div>`;
+  return symbol === ""
+    ? overview()
+    : html`<div class="trading exchange with-company">${companyPage(symbol)} ${isNarrow() ? "" : peers(symbol)}</div>`;
 }
 
 /** A cluster may accept only short symbols. */
@@ -55,8 +58,10 @@ function overview() {
   const sectors = [...new Set(all.map(({ sector }) => sector))];
   const shown = sectors.includes(state.sector) ? [state.sector] : sectors;
   const within = (/** @type {string} */ sector) => all.filter((company) => company.sector === sector);
-  const prices = all.length > 0 ? pollPrices(shown.length === 1 ? within(shown[0]).map(({ symbol }) => symbol) : []) : null;
-  const fault = directory().fault || prices?.fault || (prices?.value?.isIncomplete && "the price source does not answer");
+  const prices =
+    all.length > 0 ? pollPrices(shown.length === 1 ? within(shown[0]).map(({ symbol }) => symbol) : []) : null;
+  const fault =
+    directory().fault || prices?.fault || (prices?.value?.isIncomplete && "the price source does not answer");
   return html`<div class="trading exchange">
     <div class="market-head"><h2>Market ${simulatedTag()}</h2> ${searchField()}</div>
     <div class="chips" role="group" aria-label="Sector">
@@ -65,7 +70,11 @@ function overview() {
     <p class=${legacyNote() ? "next" : "note"}>${legacyNote()} ${explanation()} ${fault ? html`<span class="old">Not current: ${fault}.</span>` : ""}</p>
     ${all.length === 0 && !fault ? html`<p class="empty">Reading the companies…</p>` : ""}
     <div class="sectors ${shown.length === 1 ? "one" : ""}">
-      ${repeat(shown, (sector) => sector, (sector) => html`<section class="panel"><h3>${sector}</h3> ${rows(within(sector), "")}</section>`)}
+      ${repeat(
+        shown,
+        (sector) => sector,
+        (sector) => html`<section class="panel"><h3>${sector}</h3> ${rows(within(sector), "")}</section>`,
+      )}
     </div>
   </div>`;
 }
@@ -90,12 +99,18 @@ function peers(symbol) {
 }
 
 /** @param {Company[]} companies @param {string} current */
-const rows = (companies, current) => html`<ul class="companies">${repeat(companies, ({ symbol }) => symbol, (company) => row(company, current))}</ul>`;
+const rows = (companies, current) =>
+  html`<ul class="companies">${repeat(
+    companies,
+    ({ symbol }) => symbol,
+    (company) => row(company, current),
+  )}</ul>`;
 
 /** @param {Company} company @param {string} current */
 function row({ symbol, name }, current) {
   const price = shownPrice(symbol);
-  const date = price && now() - price.time >= OLD_PRICE_MILLIS ? html`<small>${recentMoment(price.time, now())}</small>` : "";
+  const date =
+    price && now() - price.time >= OLD_PRICE_MILLIS ? html`<small>${recentMoment(price.time, now())}</small>` : "";
   return html`<li>
     <a href=${companyAddress(symbol)} aria-current=${symbol === current ? "page" : "false"}>
       <b class="ticker">${symbol}</b> <span class="name" title=${name}>${haltTag(symbol)} ${name}</span>

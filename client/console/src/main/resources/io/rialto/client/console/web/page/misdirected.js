@@ -34,9 +34,13 @@ function reason() {
   const { who, view } = state;
   if (who === null || state.stateMachine === null) return "";
   if (isCustom() && OF_TRADING.includes(view)) return "This cluster runs a custom state machine, and has no such page.";
-  if (!who.isClosed) return /^(?:join=|(?:class|users)$)/u.test(view) ? "That address needs authentication, which is disabled in this cluster." : "";
+  if (!who.isClosed)
+    return /^(?:join=|(?:class|users)$)/u.test(view)
+      ? "That address needs authentication, which is disabled in this cluster."
+      : "";
   const [whom, mayOpen] = RESTRICTED.get(view) ?? ["", () => true];
   return who.user === "" || mayOpen() ? "" : `That page is for ${whom}, and you are logged in as ${who.user}.`;
 }
 
-export const addressNotice = () => (reason() === "" ? "" : html`<p id="misdirected" class="caution" role="status">${reason()}</p>`);
+export const addressNotice = () =>
+  reason() === "" ? "" : html`<p id="misdirected" class="caution" role="status">${reason()}</p>`;

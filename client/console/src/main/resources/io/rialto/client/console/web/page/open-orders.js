@@ -29,14 +29,18 @@ function placed(order) {
   const size = `${whole(Number(order.shares))} ${symbol}`;
   const name = `${type} ${side} of ${size}${type === "market" ? "" : ` at ${dollars(priceCents)}`}`;
   const until = Number(order.fillsUntilMillis) || Number(order.expiresMillis);
-  const done = (/** @type {import("./call-types.js").OrderReply} */ reply) => `${reply.order.status === "open" ? "Cancel requested" : "Canceled"}: ${name}.`;
+  const done = (/** @type {import("./call-types.js").OrderReply} */ reply) =>
+    `${reply.order.status === "open" ? "Cancel requested" : "Canceled"}: ${name}.`;
   return {
     key: id,
     side: side.toUpperCase(),
     symbol,
     size,
     name,
-    terms: type === "market" ? "Market" : `${type === "limit" ? "Limit" : "Stop"} ${(type === "limit") === (side === "buy") ? "≤" : "≥"} ${dollars(priceCents)}`,
+    terms:
+      type === "market"
+        ? "Market"
+        : `${type === "limit" ? "Limit" : "Stop"} ${(type === "limit") === (side === "buy") ? "≤" : "≥"} ${dollars(priceCents)}`,
     note: until ? `until ${moment(until)}` : "until canceled",
     status: orderStatus(symbol, order),
     cancel: pendingEnd(order) ? null : (origin) => call("CancelOrder", state.person, { id }, origin, done),
@@ -64,7 +68,9 @@ function unconfirmed(side, order) {
     note: `${money(order.amount)} in all`,
     status: html`Unconfirmed <small>${secondsLeft(order)} s left</small>`,
     cancel: isOff ? null : (origin) => send(ending("CANCEL", side, order), origin),
-    review: hasClosed() ? "" : action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${name}` }),
+    review: hasClosed()
+      ? ""
+      : action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${name}` }),
     reserves: true,
   };
 }
@@ -116,9 +122,11 @@ export function openOrders() {
   return html`<section class="panel open-orders" aria-labelledby="open-orders">
     <h2 id="open-orders">Open orders ${fault ? html`<small class="old">not current: ${fault}</small>` : ""} ${orders.length > 0 ? simulatedTag() : ""}</h2>
     ${table(["Order", "Type", "Status", "#Action"], orders, ({ key }) => key, row, value ? "No open orders." : "Reading the orders…")}
-    ${value?.some(pendingEnd)
-      ? html`<p class="note">Prices arrive late. Until a cancel or expiry is final, a price from before it can still fill the order.</p>`
-      : ""}
+    ${
+      value?.some(pendingEnd)
+        ? html`<p class="note">Prices arrive late. Until a cancel or expiry is final, a price from before it can still fill the order.</p>`
+        : ""
+    }
     ${outcomes("orders")}
   </section>`;
 }

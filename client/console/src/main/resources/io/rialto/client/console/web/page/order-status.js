@@ -45,7 +45,8 @@ function obstacle(symbol, order) {
   const quote = quoteOf(symbol);
   if (!quote) return "";
   const interval = order?.nextPrice ? Number(rules()?.priceIntervalMillis) : 60_000;
-  if (logTime() - Math.max(quote.fetchedAt, Number(order?.createdMillis ?? 0)) > interval + OVERDUE_MILLIS) return "The next check is overdue";
+  if (logTime() - Math.max(quote.fetchedAt, Number(order?.createdMillis ?? 0)) > interval + OVERDUE_MILLIS)
+    return "The next check is overdue";
   if (!order?.nextPrice) return "";
   if (quote.sourceTime % DAY_MILLIS === 0) return "The price has no time of day";
   if (quote.sourceTime > quote.fetchedAt + SOURCE_AHEAD_MILLIS_MAX) return "The price is dated in the future";
@@ -64,20 +65,30 @@ export function orderStatus(symbol, order) {
   const trouble = obstacle(symbol, order);
   let text = trouble || "Open";
   if (hasClosed()) {
-    text = order?.nextPrice ? "Ending: only a price from before the close can fill it" : "Ending: the contest is closed";
+    text = order?.nextPrice
+      ? "Ending: only a price from before the close can fill it"
+      : "Ending: the contest is closed";
   } else if (!trouble && !order?.nextPrice && isOldPrice(symbol)) {
     text = "Waiting for a recent price: the market may be closed";
   } else if (order?.nextPrice && pendingEnd(order)) {
     const latest = Number(order.fillsUntilMillis) + Number(rules()?.sourceDelayMillis ?? 0);
-    const isFirm = pendingEnd(order) === "Cancel" && Number(order.fillsUntilMillis) > Number(order.cancelRequestedMillis);
-    const firm = isFirm ? `. A market order is firm: a price up to ${moment(order.fillsUntilMillis)} still fills it` : "";
+    const isFirm =
+      pendingEnd(order) === "Cancel" && Number(order.fillsUntilMillis) > Number(order.cancelRequestedMillis);
+    const firm = isFirm
+      ? `. A market order is firm: a price up to ${moment(order.fillsUntilMillis)} still fills it`
+      : "";
     text = `${pendingEnd(order)} pending, ends by ${moment(latest)}${firm}${trouble && `. ${trouble}`}`;
   } else if (!trouble && order?.nextPrice && (quote?.time ?? 0) <= Number(order.createdMillis)) {
     const [waited, delay] = [logTime() - Number(order.createdMillis), quote ? quote.fetchedAt - quote.time : 0];
     const isOpen = delay < OLD_PRICE_MILLIS;
-    const estimate = order.type === "market" && isOpen ? fillEstimate(waited, delay, Number(rules()?.priceIntervalMillis), waitsItsTurn(symbol)) : "";
+    const estimate =
+      order.type === "market" && isOpen
+        ? fillEstimate(waited, delay, Number(rules()?.priceIntervalMillis), waitsItsTurn(symbol))
+        : "";
     text = `Waiting for the next price${estimate && `: ${estimate}`}`;
   }
-  const checked = quote ? `checked ${period(logTime() - quote.fetchedAt)} ago at ${money(quote.price)}` : "never checked";
+  const checked = quote
+    ? `checked ${period(logTime() - quote.fetchedAt)} ago at ${money(quote.price)}`
+    : "never checked";
   return html`<span class=${trouble ? "old" : ""}>${text}</span> <small>${checked}</small>`;
 }

@@ -38,7 +38,8 @@ export const isSending = (origin) => latest(origin)?.isOver === false;
 const isWithin = (origin, list) => `${origin} `.startsWith(`${list} `);
 
 /** Stops showing an outcome, or those of a list. @param {string} origin */
-export const forget = (origin) => change({ sent: state.sent.filter((each) => !isWithin(each.origin, origin) || !each.isOver) });
+export const forget = (origin) =>
+  change({ sent: state.sent.filter((each) => !isWithin(each.origin, origin) || !each.isOver) });
 
 /** What became of the commands from a list's rows. @param {string} list */
 export function outcomes(list, hidesSuccess = false) {
@@ -47,13 +48,15 @@ export function outcomes(list, hidesSuccess = false) {
 }
 
 /** @param {import("./state.js").Sent} sent */
-const awaited = ({ order, begun }) => (order.command === "QUOTE" ? lookupWait(order.symbol, Date.now() - begun) : "Sending…");
+const awaited = ({ order, begun }) =>
+  order.command === "QUOTE" ? lookupWait(order.symbol, Date.now() - begun) : "Sending…";
 
 /** What became of the latest command from a part of the page. @param {string} origin */
 export function outcome(origin, hidesSuccess = false) {
   const sent = latest(origin);
   let text = "";
-  if (sent && !(hidesSuccess && sent.answer?.kind === "done" && !sent.answer.warning)) text = sent.answer ? words(sent.answer) : sent.trouble || awaited(sent);
+  if (sent && !(hidesSuccess && sent.answer?.kind === "done" && !sent.answer.warning))
+    text = sent.answer ? words(sent.answer) : sent.trouble || awaited(sent);
   return html`<p class="outcome ${sent?.answer?.kind ?? "waits"}" role="status">${text}</p>`;
 }
 
@@ -66,7 +69,8 @@ export function outcome(origin, hidesSuccess = false) {
  * @param {string} id the request id
  * @returns {Promise<Answer | null>} null if it was no command at all, or nobody can tell what became of it
  */
-export const send = (order, origin, id = newRequestId()) => deliver(order, origin, id, () => ask("command", { ...order, requestId: id }));
+export const send = (order, origin, id = newRequestId()) =>
+  deliver(order, origin, id, () => ask("command", { ...order, requestId: id }));
 
 /**
  * @param {Record<string, string>} order
@@ -81,20 +85,24 @@ export async function deliver(order, origin, id, attempt) {
   let wasLost = false;
   const own = state.sent.filter((each) => each.origin === origin && each.id !== id).slice(0, SHOWN - 1);
   const others = state.sent.filter((each) => each.origin !== origin);
-  change({ sent: [{ id, order, origin, begun, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
+  change({
+    sent: [{ id, order, origin, begun, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others],
+  });
   let knownMillis = KNOWN_MILLIS;
   while (Date.now() - begun < knownMillis) {
     let trouble = "The cluster cannot do this now. Trying again.";
     try {
       const answer = await attempt();
-      const isSettled = answer.kind === "done" || (answer.kind === "rejected" && !(wasLost && answer.name === "NOT_LOGGED_IN"));
+      const isSettled =
+        answer.kind === "done" || (answer.kind === "rejected" && !(wasLost && answer.name === "NOT_LOGGED_IN"));
       const isGivenUp = answer.kind === "retry" && !wasLost && Date.now() - begun > PATIENCE_MILLIS;
       if (isSettled || isGivenUp) {
         note(id, { answer, trouble: "", isOver: true });
         return answer;
       }
       wasLost ||= answer.kind === "unknown";
-      if (order.command === "QUOTE") trouble = `Waiting for the price of ${order.symbol}: ${answer.message.replace(/^[A-Z_]+: /u, "")}.`;
+      if (order.command === "QUOTE")
+        trouble = `Waiting for the price of ${order.symbol}: ${answer.message.replace(/^[A-Z_]+: /u, "")}.`;
     } catch (failure) {
       if (failure instanceof Refused) {
         note(id, { trouble: failure.message, isOver: true });
@@ -108,7 +116,10 @@ export async function deliver(order, origin, id, attempt) {
     // An upgrade that is reported too late may have come after the id was forgotten.
     if (Date.now() - begun < knownMillis) knownMillis = Math.max(KNOWN_MILLIS, 0.9 * state.requestIdRetentionMillis);
   }
-  note(id, { trouble: `It is not known what became of it: ${isTrading() ? "the account shows it" : "look before you send it again,"} once the nodes answer.`, isOver: true });
+  note(id, {
+    trouble: `It is not known what became of it: ${isTrading() ? "the account shows it" : "look before you send it again,"} once the nodes answer.`,
+    isOver: true,
+  });
   return null;
 }
 

@@ -13,7 +13,10 @@ let isSending = false;
 /** @param {string} call @param {object} question @param {typeof ask} send @returns {Promise<any>} the answer, if it is OK */
 async function done(call, question, send = askOnce) {
   const answer = await send(call, question);
-  if (answer.name !== "OK") throw new Error(answer.name === "USER_EXISTS" ? "That name is taken." : answer.message.replace(`${answer.name}: `, ""));
+  if (answer.name !== "OK")
+    throw new Error(
+      answer.name === "USER_EXISTS" ? "That name is taken." : answer.message.replace(`${answer.name}: `, ""),
+    );
   return answer;
 }
 
@@ -27,7 +30,8 @@ async function create(event) {
   try {
     // An earlier attempt may have added the user, and then failed on a common password or a lost reply.
     const { administratorsWithoutPassword } = await ask("setup", {});
-    if (!administratorsWithoutPassword.includes(user)) await done("put-user", { user, role: "administrator", isNew: true });
+    if (!administratorsWithoutPassword.includes(user))
+      await done("put-user", { user, role: "administrator", isNew: true });
     const { code } = await done("reset-code", { user });
     await done("password", { user, code, password, remember: true }, ask);
     location.reload();

@@ -51,7 +51,15 @@ async function place(review) {
   review.isInDoubt = true;
   store(key, review);
   /** @type {import("./call-types.js").PlaceOrderRequestInput} */
-  const request = { clientId, symbol, side: side.toLowerCase(), shares, type, priceCents: cents(limit || "0"), expiresMillis };
+  const request = {
+    clientId,
+    symbol,
+    side: side.toLowerCase(),
+    shares,
+    type,
+    priceCents: cents(limit || "0"),
+    expiresMillis,
+  };
   const answer = await call("PlaceOrder", state.person, request, "ticket", placed);
   // Such an answer says nothing of an earlier Confirm.
   const didNothing = answer?.kind === "retry" || answer?.name === "NOT_LOGGED_IN";
@@ -64,8 +72,10 @@ async function place(review) {
 /** @param {OrderReview} review @returns {string} */
 function explanation({ type, side, limit, symbol }) {
   const price = isNextPrice() ? "the first price dated after you confirm" : "the first price";
-  if (type !== "market") return `It fills at ${price} that is ${money(limit)} or ${(type === "limit") === (side === "BUY") ? "less" : "more"}.`;
-  if (isOldPrice(symbol)) return `The market may be closed. It fills at the next recent price, and waits up to ${period(Number(rules()?.marketOrderWaitMillis))} for one.`;
+  if (type !== "market")
+    return `It fills at ${price} that is ${money(limit)} or ${(type === "limit") === (side === "BUY") ? "less" : "more"}.`;
+  if (isOldPrice(symbol))
+    return `The market may be closed. It fills at the next recent price, and waits up to ${period(Number(rules()?.marketOrderWaitMillis))} for one.`;
   const firm = ` It is firm: a price from the next ${period(Number(rules()?.sourceDelayMillis))} fills it even if you cancel.`;
   return isNextPrice()
     ? `It fills at ${price}, and waits up to ${period(Number(rules()?.marketOrderWaitMillis))} for one.${firm}`
@@ -79,12 +89,21 @@ export function orderReview(review) {
   const total = BigInt(shares) * BigInt(price);
   const reserve = reserveOf(review, total);
   const lines = [priceLine(symbol)];
-  if (type !== "market") lines.push([type === "limit" ? "Limit price" : "Stop price", money(limit)], ["Expires", expiresMillis ? moment(expiresMillis) : "never"]);
+  if (type !== "market")
+    lines.push(
+      [type === "limit" ? "Limit price" : "Stop price", money(limit)],
+      ["Expires", expiresMillis ? moment(expiresMillis) : "never"],
+    );
   lines.push(["Estimated total", price ? dollars(total) : "unknown"]);
   const cautions =
     review.isInDoubt && !isSending("ticket")
       ? ["This order was sent, and may have been placed. Confirm again to find out: it cannot be placed twice."]
-      : [hoursFault(), haltNotice(symbol), oldPriceWarning(symbol), ...(type === "market" ? [] : warnings(review, cents(limit)))].filter(Boolean);
+      : [
+          hoursFault(),
+          haltNotice(symbol),
+          oldPriceWarning(symbol),
+          ...(type === "market" ? [] : warnings(review, cents(limit))),
+        ].filter(Boolean);
   const drop = () => {
     store(storageKey(), null);
     close(review, false);
@@ -96,6 +115,11 @@ export function orderReview(review) {
     html`<p class="note">${explanation(review)} ${reserve > total ? `It reserves ${dollars(reserve)}, and is rejected if it would cost more.` : ""}</p>
       ${cautions.map((text) => html`<p class="caution">${text}</p>`)}`,
     // An order in doubt must stay confirmable: only its repeat tells what became of it.
-    { isOff: !review.isInDoubt && Boolean(hoursFault() || haltNotice(symbol)), act: () => place(review), drop, dropText: "Back" },
+    {
+      isOff: !review.isInDoubt && Boolean(hoursFault() || haltNotice(symbol)),
+      act: () => place(review),
+      drop,
+      dropText: "Back",
+    },
   );
 }

@@ -39,16 +39,24 @@ export function extremes(points) {
 
 /** @param {Line[]} lines @param {number | undefined} baseline */
 function layOut(lines, baseline) {
-  const all = lines.flatMap(({ points, note }) => points.map(([time, amount]) => ({ time, amount, note }))).sort((one, other) => one.time - other.time);
+  const all = lines
+    .flatMap(({ points, note }) => points.map(([time, amount]) => ({ time, amount, note })))
+    .sort((one, other) => one.time - other.time);
   const amounts = [...all.map(({ amount }) => amount), baseline ?? all[0].amount];
   const ticks = priceTicks(Math.min(...amounts), Math.max(...amounts));
   const [start, last] = [all[0].time, all[all.length - 1]];
-  const x = (/** @type {number} */ time) => (last.time === start ? 50 : (100 * (time - start)) / (last.time - start)).toFixed(2);
-  const y = (/** @type {number} */ amount) => (100 - (100 * (amount - ticks[0])) / (ticks[ticks.length - 1] - ticks[0])).toFixed(2);
+  const x = (/** @type {number} */ time) =>
+    (last.time === start ? 50 : (100 * (time - start)) / (last.time - start)).toFixed(2);
+  const y = (/** @type {number} */ amount) =>
+    (100 - (100 * (amount - ticks[0])) / (ticks[ticks.length - 1] - ticks[0])).toFixed(2);
   const dots = (/** @type {Point[]} */ points) => points.map(([time, amount]) => `M${x(time)} ${y(amount)}h0`).join("");
   const shapes = lines.map(({ points, kind }) => {
     if (kind === "dots") return svg`<path class="dot dots" d=${dots(points)}></path>`;
-    const path = points.map(([time, amount], i) => (i > 0 && kind === "steps" ? `H${x(time)}V${y(amount)}` : `${i > 0 ? "L" : "M"}${x(time)} ${y(amount)}`)).join("");
+    const path = points
+      .map(([time, amount], i) =>
+        i > 0 && kind === "steps" ? `H${x(time)}V${y(amount)}` : `${i > 0 ? "L" : "M"}${x(time)} ${y(amount)}`,
+      )
+      .join("");
     const isMarked = kind === "marked" && points.length <= MARKS_MAX;
     const end = points[points.length - 1][0];
     return svg`<g class=${kind}>
@@ -84,7 +92,8 @@ export function plot(name, lines, description, baseline) {
     change({});
   };
   const distance = (/** @type {{ time: number }} */ { time }) => Math.abs(time - picked.time);
-  const read = picked.name === name ? all.reduce((best, point) => (distance(point) <= distance(best) ? point : best)) : null;
+  const read =
+    picked.name === name ? all.reduce((best, point) => (distance(point) <= distance(best) ? point : best)) : null;
   return html`<div class="plot-frame" .style=${`--digits: ${dollars(ticks[ticks.length - 1]).length}`}>
     <svg class="plot" role="img" aria-label=${description} @pointerdown=${pick} @pointermove=${pick} @pointerleave=${pick}>
       ${ticks.map((tick) => svg`<text class="price" x="100%" dx="8" y="${y(tick)}%" dy="4">${dollars(tick)}</text>`)}

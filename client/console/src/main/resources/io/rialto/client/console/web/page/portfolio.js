@@ -25,7 +25,8 @@ export function portfolio() {
 }
 
 /** @returns {{ value: Order[] | null, fault: string }} those with a client id, newest first */
-export const placedOrders = () => (state.account === null ? { value: [], fault: "" } : ofAccount("orders", ORDERS_MILLIS, readOpenOrders));
+export const placedOrders = () =>
+  state.account === null ? { value: [], fault: "" } : ofAccount("orders", ORDERS_MILLIS, readOpenOrders);
 
 /** @param {string} user @returns {Promise<Order[]>} */
 async function readOpenOrders(user) {
@@ -40,4 +41,13 @@ async function readOpenOrders(user) {
 }
 
 /** Of a name that has no account yet. @returns {Portfolio} */
-const emptyPortfolio = () => ({ user: state.person, cashCents: "0", valueCents: "0", unrealizedCents: "0", priceTimeMillis: "0", priceSource: "", resets: "0", positions: [] });
+const emptyPortfolio = () => ({
+  user: state.person,
+  cashCents: "0",
+  valueCents: "0",
+  unrealizedCents: "0",
+  priceTimeMillis: "0",
+  priceSource: "",
+  resets: "0",
+  positions: [],
+});

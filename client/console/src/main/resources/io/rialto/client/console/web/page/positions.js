@@ -37,9 +37,16 @@ export function totals() {
   return html`<dl class="figures">
     ${total("total", `${name}, USD`, valued && amountOf(valued.valueCents), valued && !isFinal ? valueNote(valued) : "")}
     ${total("return", "Return", valued && percentOf(valued.profitCents, valued.grossDepositsCents), valued?.profitCents && signed(valued.profitCents))}
-    ${hasClosed()
-      ? total("cash", "Cash", valued && dollars(valued.cashCents))
-      : total("available", "Buying power", money(available), allCash === cents(available) ? "" : `cash ${dollars(allCash)}`)}
+    ${
+      hasClosed()
+        ? total("cash", "Cash", valued && dollars(valued.cashCents))
+        : total(
+            "available",
+            "Buying power",
+            money(available),
+            allCash === cents(available) ? "" : `cash ${dollars(allCash)}`,
+          )
+    }
     ${hasOwnDeposits ? total("deposits", "Net deposits", valued && amountOf(valued.netDepositsCents)) : ""}
     ${total("gain", "Unrealized P&L", valued && signed(valued.unrealizedCents))}
     ${total("realized", "Realized P&L", valued && signed(valued.realizedCents))}
@@ -47,10 +54,15 @@ export function totals() {
 }
 
 /** @param {import("./call-types.js").Position} position @param {number} available shares @param {ReturnType<typeof shownPortfolio>} account */
-function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCents, unrealizedCents }, available, { value, isFinal }) {
+function row(
+  { symbol, shares, costCents, priceCents, priceTimeMillis, valueCents, unrealizedCents },
+  available,
+  { value, isFinal },
+) {
   const inOrders = isFinal ? 0 : Number(shares) - available;
   const [accountCents, pricedAt] = [Number(value?.valueCents ?? 0), Number(priceTimeMillis)];
-  const isDatedAbove = isFinal || (isMarketClosed(symbol, pricedAt) && pricedAt - Number(value?.priceTimeMillis) < OLD_PRICE_MILLIS);
+  const isDatedAbove =
+    isFinal || (isMarketClosed(symbol, pricedAt) && pricedAt - Number(value?.priceTimeMillis) < OLD_PRICE_MILLIS);
   const sell = () => showTicket({ ...NEW_TICKET, side: "SELL", symbol, quantity: String(available || shares) });
   return [
     html`${hasClosed() ? symbol : html`${symbolButton(symbol)} ${haltTag(symbol)}`} ${companyName(symbol)}`,
@@ -58,7 +70,9 @@ function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCent
     amountOf(costCents === undefined ? undefined : divided(BigInt(costCents), BigInt(shares))),
     html`${amountOf(priceCents)}${priceCents && !isDatedAbove ? html`<small>${priceTime(symbol, pricedAt)}</small>` : ""}`,
     html`${amountOf(valueCents)}${accountCents ? html`<small>${Math.round((100 * Number(valueCents)) / accountCents)}% of total</small>` : ""}`,
-    unrealizedCents === undefined ? "–" : html`<span>${signed(unrealizedCents)}</span><small>${percentOf(unrealizedCents, costCents)}</small>`,
+    unrealizedCents === undefined
+      ? "–"
+      : html`<span>${signed(unrealizedCents)}</span><small>${percentOf(unrealizedCents, costCents)}</small>`,
     mayTrade() ? action("Sell", sell, { isOff: state.review !== null, label: `Sell ${symbol}` }) : "",
   ];
 }
@@ -66,7 +80,10 @@ function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCent
 export function positions() {
   const shown = shownPortfolio();
   const { value, fault, isFinal, lacksPositions } = shown;
-  const columns = ["Symbol", "#Shares", "#Avg. cost", "#Price", "#Value", "#P&L", "#Action"].slice(0, lacksPositions ? 3 : hasClosed() ? -1 : undefined);
+  const columns = ["Symbol", "#Shares", "#Avg. cost", "#Price", "#Value", "#P&L", "#Action"].slice(
+    0,
+    lacksPositions ? 3 : hasClosed() ? -1 : undefined,
+  );
   const available = new Map(state.account?.holdings.map((holding) => [holding.symbol, holding.available]));
   /** The summary still has shares and costs while there is no quorum. @type {import("./call-types.js").Position[]} */
   const held =
@@ -84,7 +101,8 @@ export function positions() {
       columns,
       held,
       ({ symbol }) => symbol,
-      (position) => row(position, available.get(position.symbol) ?? Number(position.shares), shown).slice(0, columns.length),
+      (position) =>
+        row(position, available.get(position.symbol) ?? Number(position.shares), shown).slice(0, columns.length),
       hasClosed() ? "No positions." : "No positions yet.",
     )}
     ${lacksPositions && held.length > 0 ? html`<p class="note">These are the shares held now. The final ranking has not stored this account's positions.</p>` : ""}

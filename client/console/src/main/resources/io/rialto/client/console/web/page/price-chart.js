@@ -16,7 +16,10 @@ import { watched } from "./watchlist.js";
 let charted = { person: "", symbol: "" };
 
 export function priceChart() {
-  charted = { person: state.person, symbol: state.review?.symbol || settledSymbol() || (charted.person === state.person ? charted.symbol : "") };
+  charted = {
+    person: state.person,
+    symbol: state.review?.symbol || settledSymbol() || (charted.person === state.person ? charted.symbol : ""),
+  };
   const symbol = charted.symbol || (state.account?.holdings[0]?.symbol ?? watched()[0] ?? "");
   if (symbol === "") return noChart();
   const price = newestPrice(symbol);

@@ -69,7 +69,9 @@ function problem({ prices, hasPrices }) {
 
 /** @param {string} name @param {number | null} [left] @param {number | null} [limit] */
 const budget = (name, left, limit) =>
-  limit ? html`<div><dt>${name}</dt><dd>${whole(left ?? 0)} <span class="faint">of ${whole(limit)}</span></dd></div>` : "";
+  limit
+    ? html`<div><dt>${name}</dt><dd>${whole(left ?? 0)} <span class="faint">of ${whole(limit)}</span></dd></div>`
+    : "";
 
 /** @param {Frame} frame */
 export function priceSource(frame) {

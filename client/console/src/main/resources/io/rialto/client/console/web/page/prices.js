@@ -19,7 +19,8 @@ export const isNextPrice = () => rules()?.fills === "next-price";
 export async function fetchQuote(symbol, origin) {
   const answer = await send({ command: "QUOTE", user: state.person, symbol }, origin);
   // The account's feed may come from a node that has not applied it yet.
-  if (answer?.price && answer.quoteTime) keepQuote({ symbol, price: answer.price, time: answer.quoteTime, sourceTime: answer.sourceTime ?? 0 });
+  if (answer?.price && answer.quoteTime)
+    keepQuote({ symbol, price: answer.price, time: answer.quoteTime, sourceTime: answer.sourceTime ?? 0 });
   return answer;
 }
 
@@ -34,29 +35,41 @@ export function unusableReason(symbol) {
   if (!last) return "";
   const load = () =>
     query("GetQuote", { symbol }).catch((failure) => {
-      if (failure instanceof Refused && failure.cause === "NO_QUOTE" && quoteOf(symbol) === last) state.quotes.delete(stockOf(symbol));
+      if (failure instanceof Refused && failure.cause === "NO_QUOTE" && quoteOf(symbol) === last)
+        state.quotes.delete(stockOf(symbol));
       throw failure;
     });
-  return polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`).value?.unusableReason ?? "";
+  return (
+    polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`)
+      .value?.unusableReason ?? ""
+  );
 }
 
 /** The last quote, or else the Market's price if that is newer. @param {string} symbol @returns {import("./companies.js").ShownPrice | undefined} */
 export function newestPrice(symbol) {
   const [quote, shown] = [quoteOf(symbol), shownPrice(symbol)];
-  return quote && quote.fetchedAt >= (shown?.time ?? 0) ? { cents: cents(quote.price), time: quote.time, previousCents: shown?.previousCents } : shown;
+  return quote && quote.fetchedAt >= (shown?.time ?? 0)
+    ? { cents: cents(quote.price), time: quote.time, previousCents: shown?.previousCents }
+    : shown;
 }
 
 /** Whether the source still gave this price long after its time. @param {string} symbol @param {number} millis the price's time */
 export function isMarketClosed(symbol, millis) {
   const last = quoteOf(symbol);
-  return last?.time === millis && last.fetchedAt - millis >= OLD_PRICE_MILLIS && logTime() - millis < MARKET_CLOSED_DAYS_MAX * DAY_MILLIS;
+  return (
+    last?.time === millis &&
+    last.fetchedAt - millis >= OLD_PRICE_MILLIS &&
+    logTime() - millis < MARKET_CLOSED_DAYS_MAX * DAY_MILLIS
+  );
 }
 
 /** A closed market is no warning. @param {string} symbol @param {number} millis the price's time */
-export const priceTime = (symbol, millis) => (isMarketClosed(symbol, millis) ? `at ${recentMoment(millis, logTime())}` : priceAge(logTime() - millis));
+export const priceTime = (symbol, millis) =>
+  isMarketClosed(symbol, millis) ? `at ${recentMoment(millis, logTime())}` : priceAge(logTime() - millis);
 
 /** Whether the source has answered, since the last price, that it has none. @param {string} symbol */
-export const isDropped = (symbol) => !["", "SYMBOL_HALTED", "NO_SOURCE_TIME", "SOURCE_TIME_AHEAD"].includes(unusableReason(symbol));
+export const isDropped = (symbol) =>
+  !["", "SYMBOL_HALTED", "NO_SOURCE_TIME", "SOURCE_TIME_AHEAD"].includes(unusableReason(symbol));
 
 /** @param {string} symbol */
 export function haltOf(symbol) {

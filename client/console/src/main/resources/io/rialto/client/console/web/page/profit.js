@@ -12,7 +12,8 @@ export const DAY_MILLIS = 86_400_000;
 const UNKNOWN = html`<span class="unknown">unknown</span>`;
 
 /** @param {string | bigint | number} cents */
-export const dollars = (cents) => (BigInt(cents) < 0n ? `−${moneyOfCents(-BigInt(cents))}` : moneyOfCents(BigInt(cents)));
+export const dollars = (cents) =>
+  BigInt(cents) < 0n ? `−${moneyOfCents(-BigInt(cents))}` : moneyOfCents(BigInt(cents));
 
 /** @param {Figure} cents */
 export const amountOf = (cents) => (cents === undefined ? UNKNOWN : dollars(cents));
@@ -30,13 +31,16 @@ export const divided = (dividend, divisor) => (2n * dividend + (dividend < 0n ? 
 
 /** @param {Figure} profit @param {Figure} base */
 export const percentOf = (profit, base) =>
-  profit === undefined || base === undefined || BigInt(base) === 0n ? UNKNOWN : signed(divided(10_000n * BigInt(profit), BigInt(base)), "%");
+  profit === undefined || base === undefined || BigInt(base) === 0n
+    ? UNKNOWN
+    : signed(divided(10_000n * BigInt(profit), BigInt(base)), "%");
 
 /** @param {number} millis */
 export const period = (millis) => (millis < 3 * DAY_MILLIS ? age(millis) : `${Math.round(millis / DAY_MILLIS)} days`);
 
 /** @param {number} millis since the price's time */
-export const priceAge = (millis) => html`<span class=${millis < OLD_PRICE_MILLIS ? "" : "old"}>${period(millis)} old</span>`;
+export const priceAge = (millis) =>
+  html`<span class=${millis < OLD_PRICE_MILLIS ? "" : "old"}>${period(millis)} old</span>`;
 
 const MOMENT = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
 
@@ -46,4 +50,5 @@ export const moment = (millis) => MOMENT.format(Number(millis));
 const WEEKDAY = new Intl.DateTimeFormat("en-GB", { weekday: "short", hour: "2-digit", minute: "2-digit" });
 
 /** "Thu 16:00", while that can mean only one day. @param {string | number} millis @param {number} nowMillis */
-export const recentMoment = (millis, nowMillis) => (nowMillis - Number(millis) < 6 * DAY_MILLIS ? WEEKDAY : MOMENT).format(Number(millis));
+export const recentMoment = (millis, nowMillis) =>
+  (nowMillis - Number(millis) < 6 * DAY_MILLIS ? WEEKDAY : MOMENT).format(Number(millis));

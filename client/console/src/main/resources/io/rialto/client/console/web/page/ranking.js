@@ -58,7 +58,9 @@ async function readFile(name) {
   const isStale = name === "holdings.csv" && (await freshPrices(progress)).stale;
   const response = await httpRequest(`${place()}/${name}${isStale ? "?stale=true" : ""}`, {});
   if (response.ok) return response.blob();
-  throw new Error(response.headers.get("Content-Type")?.includes("json") ? (await response.json()).message : await response.text());
+  throw new Error(
+    response.headers.get("Content-Type")?.includes("json") ? (await response.json()).message : await response.text(),
+  );
 }
 
 /** Nothing is saved unless all of it arrives. @param {string} name @param {(name: string) => Promise<string | Blob>} read */
@@ -90,8 +92,13 @@ const hasChange = (page) => Number(page.baselineClosingMillis) > 0;
 function row(account, page, hasDeposits) {
   const { rank, portfolio } = account;
   const { user, profitCents, grossDepositsCents, valueCents, netDepositsCents, priceTimeMillis } = portfolio;
-  const name = seesAllAccounts() ? html`<a href="#trade/${encodeURIComponent(user)}">${showsNames ? withRealName(user) : user}</a>` : user;
-  const isBehind = !page.closing && Number(priceTimeMillis) > 0 && Number(page.priceTimeMillis) - Number(priceTimeMillis) > BEHIND_MILLIS_MAX;
+  const name = seesAllAccounts()
+    ? html`<a href="#trade/${encodeURIComponent(user)}">${showsNames ? withRealName(user) : user}</a>`
+    : user;
+  const isBehind =
+    !page.closing &&
+    Number(priceTimeMillis) > 0 &&
+    Number(page.priceTimeMillis) - Number(priceTimeMillis) > BEHIND_MILLIS_MAX;
   return [
     html`<span class="rank ${page.closing ? `place-${rank}` : ""}">${rank === "0" ? "–" : rank}</span>`,
     html`${name} ${user === state.who?.user ? html`<span class="you">you</span>` : ""}`,
@@ -109,19 +116,28 @@ function standings(page) {
   const own = standingIn(state.who?.user ?? "", page);
   const rows = own && !accounts.includes(own) ? [...accounts, own] : accounts;
   // Net deposits are shown only if they differ between the ranked accounts.
-  const hasDeposits = new Set(rows.filter(({ rank }) => rank !== "0").map(({ portfolio }) => portfolio.netDepositsCents)).size > 1;
+  const hasDeposits =
+    new Set(rows.filter(({ rank }) => rank !== "0").map(({ portfolio }) => portfolio.netDepositsCents)).size > 1;
   const columns = ["Rank", "Account", "#Return", "#Profit", "#Value"];
   if (hasDeposits) columns.push("#Net deposits");
   if (hasChange(page)) columns.push("#Change");
   const logPlace = seesAllAccounts() ? ` (log index ${whole(Number(logIndex))})` : "";
   return html`${priceWarnings(page)}
-    ${table(columns, rows, ({ portfolio }) => portfolio.user, (account) => row(account, page, hasDeposits), "No accounts yet.")}
-    ${accounts.length < Number(total)
-      ? html`<p class="buttons">
+    ${table(
+      columns,
+      rows,
+      ({ portfolio }) => portfolio.user,
+      (account) => row(account, page, hasDeposits),
+      "No accounts yet.",
+    )}
+    ${
+      accounts.length < Number(total)
+        ? html`<p class="buttons">
           The first ${whole(accounts.length)} of ${whole(Number(total))} accounts. The CSV has all.
           ${accounts.length < SHOWN_MAX ? html`<button @click=${showMore}>Show more</button>` : ""}
         </p>`
-      : ""}
+        : ""
+    }
     <p class="note">
       Return is profit divided by deposits. Amounts are in USD, as of ${(closing ? moment : clock)(Number(timeMillis))}${logPlace}.
       ${closing ? "Later prices do not change this result." : ""}
@@ -131,7 +147,8 @@ function standings(page) {
 }
 
 /** @param {string} what */
-const exportButton = (what) => action(`Download all ${what}`, () => exportCsv(`${what}.csv`, readFile), { isOff: isExporting });
+const exportButton = (what) =>
+  action(`Download all ${what}`, () => exportCsv(`${what}.csv`, readFile), { isOff: isExporting });
 
 export function ranking() {
   const { value: page, fault } = shownRanking(RANKING_MILLIS);

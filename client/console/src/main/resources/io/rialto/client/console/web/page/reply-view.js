@@ -17,19 +17,25 @@ const isNested = (value) => typeof value === "object" && value !== null;
 const countOf = (value) => (isNested(value) ? Object.values(value).reduce((sum, each) => sum + countOf(each), 1) : 1);
 
 /** @param {[string, unknown][]} rows */
-const named = (rows) => html`<dl>${rows.map(([name, shown]) => html`<div><dt>${name}</dt><dd>${shown}</dd></div>`)}</dl>`;
+const named = (rows) =>
+  html`<dl>${rows.map(([name, shown]) => html`<div><dt>${name}</dt><dd>${shown}</dd></div>`)}</dl>`;
 
 /** @param {unknown} value @param {Type | undefined} type @param {Schema} schema @returns {unknown} */
 function valueView(value, type, schema) {
   if (!isNested(value)) return value === "" ? absent("empty") : html`<samp>${String(value)}</samp>`;
   if (Array.isArray(value)) {
-    return value.length === 0 ? absent("none") : html`<ol>${value.map((item) => html`<li>${valueView(item, type, schema)}</li>`)}</ol>`;
+    return value.length === 0
+      ? absent("none")
+      : html`<ol>${value.map((item) => html`<li>${valueView(item, type, schema)}</li>`)}</ol>`;
   }
   const fields = type?.kind === "message" ? schema.messages[type.name] : [];
   /** @type {[string, unknown][]} */
   const rows = Object.entries(value).map(([jsonName, each]) => {
     const field = fields.find((known) => known.jsonName === jsonName);
-    return [field?.name ?? jsonName, field?.key && isNested(each) ? mapView(each, field, schema) : valueView(each, field?.type, schema)];
+    return [
+      field?.name ?? jsonName,
+      field?.key && isNested(each) ? mapView(each, field, schema) : valueView(each, field?.type, schema),
+    ];
   });
   return rows.length === 0 ? absent("no fields") : named(rows);
 }
@@ -37,7 +43,9 @@ function valueView(value, type, schema) {
 /** @param {object} map @param {Field} field @param {Schema} schema */
 function mapView(map, { type }, schema) {
   const entries = Object.entries(map);
-  return entries.length === 0 ? absent("none") : named(entries.map(([key, each]) => [key, valueView(each, type, schema)]));
+  return entries.length === 0
+    ? absent("none")
+    : named(entries.map(([key, each]) => [key, valueView(each, type, schema)]));
 }
 
 /** @param {unknown} reply in Protocol Buffers' JSON @param {Type} type @param {Schema} schema */

@@ -34,7 +34,8 @@ export function fieldOf(message, name) {
 export const isList = ({ label }) => label === "repeated" || label === "map";
 
 /** @param {Draft} message @param {Field[]} fields @param {string} oneof */
-export const chosenOf = (message, fields, oneof) => fields.find((field) => field.oneof === oneof && message.fields.has(field.name));
+export const chosenOf = (message, fields, oneof) =>
+  fields.find((field) => field.oneof === oneof && message.fields.has(field.name));
 
 /** @param {Type} type @param {Schema} schema @returns {string[] | null} null unless its value is chosen from a list */
 export function choicesOf({ kind, name }, schema) {
@@ -67,7 +68,10 @@ const PATTERNS = new Map([
   ["float", [DECIMAL, "a number such as 1.5"]],
   ["double", [DECIMAL, "a number such as 1.5"]],
   ["bytes", [/^(?:[\w+/-]{4})*(?:[\w+/-]{2}(?:==)?|[\w+/-]{3}=?)?$/u, "Base64, such as aGk="]],
-  ["timestamp", [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/u, "a time such as 2030-01-31T09:30:00Z"]],
+  [
+    "timestamp",
+    [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/u, "a time such as 2030-01-31T09:30:00Z"],
+  ],
   ["duration", [/^-?\d+(?:\.\d{1,9})?s$/u, "seconds, such as 1.5s"]],
   ["fieldMask", [/^(?:[\w.]+(?:,[\w.]+)*)?$/u, "paths with commas between them"]],
 ]);

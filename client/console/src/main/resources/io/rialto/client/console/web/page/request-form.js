@@ -47,7 +47,8 @@ function sendOnEnter(event) {
 }
 
 /** @param {string[]} choices @param {string} chosen */
-const options = (choices, chosen) => choices.map((choice) => html`<option value=${choice} .selected=${live(choice === chosen)}>${choice}</option>`);
+const options = (choices, chosen) =>
+  choices.map((choice) => html`<option value=${choice} .selected=${live(choice === chosen)}>${choice}</option>`);
 
 /** @param {Draft} draft @param {Type} type @param {Schema} schema */
 function control(draft, type, schema) {
@@ -72,7 +73,8 @@ const group = (name, typeName, content, button = "") =>
 
 /** @param {string} name @param {Draft} draft @param {Type} type @param {Level} level @param {unknown} [button] @returns {unknown} */
 function value(name, draft, type, { schema, depth }, button = "") {
-  if (type.kind === "message") return group(name, shortName(type), fields(draft, type, { schema, depth: depth + 1 }), button);
+  if (type.kind === "message")
+    return group(name, shortName(type), fields(draft, type, { schema, depth: depth + 1 }), button);
   return html`<div class="value">
     <label class="field">${caption(name, shortName(type))}${control(draft, type, schema)}</label>${button}
   </div>`;
@@ -82,14 +84,24 @@ function value(name, draft, type, { schema, depth }, button = "") {
 const isTooDeep = ({ type }, { schema, depth }) => type.kind === "message" && depth >= schema.depthMax;
 
 /** @param {Level} level */
-const depthNote = ({ schema }) => html`<small>The form ends at ${schema.depthMax} levels. The HTTP API takes deeper requests.</small>`;
+const depthNote = ({ schema }) =>
+  html`<small>The form ends at ${schema.depthMax} levels. The HTTP API takes deeper requests.</small>`;
 
 /** @param {Draft} message @param {Field} field @param {Level} level */
 function optional(message, field, level) {
   const { name, type, label } = field;
   const draft = message.fields.get(name);
-  if (draft) return value(name, draft, type, level, editButton("Unset", `Unset ${name}`, () => message.fields.delete(name)));
-  const button = isTooDeep(field, level) ? depthNote(level) : editButton("Set", `Set ${name}`, () => fieldOf(message, name));
+  if (draft)
+    return value(
+      name,
+      draft,
+      type,
+      level,
+      editButton("Unset", `Unset ${name}`, () => message.fields.delete(name)),
+    );
+  const button = isTooDeep(field, level)
+    ? depthNote(level)
+    : editButton("Set", `Set ${name}`, () => fieldOf(message, name));
   return group(name, `${shortName(type)}, ${label === "required" ? "required" : "not set"}`, "", button);
 }
 
@@ -99,13 +111,29 @@ function list(draft, field, level) {
   /** @param {Draft} item @param {number} i */
   const row = (item, i) => {
     const title = `${name} ${i + 1}`;
-    const remove = editButton("Remove", `Remove ${title}`, () => (draft.items = draft.items.filter((other) => other !== item)));
+    const remove = editButton(
+      "Remove",
+      `Remove ${title}`,
+      () => (draft.items = draft.items.filter((other) => other !== item)),
+    );
     if (key === undefined) return value(title, item, type, level, remove);
-    return group(title, "", [value("key", fieldOf(item, "key"), key, level), value("value", fieldOf(item, "value"), type, level)], remove);
+    return group(
+      title,
+      "",
+      [value("key", fieldOf(item, "key"), key, level), value("value", fieldOf(item, "value"), type, level)],
+      remove,
+    );
   };
-  const add = isTooDeep(field, level) ? depthNote(level) : editButton("Add", `Add to ${name}`, () => draft.items.push(newDraft()));
+  const add = isTooDeep(field, level)
+    ? depthNote(level)
+    : editButton("Add", `Add to ${name}`, () => draft.items.push(newDraft()));
   const typeName = key ? `map of ${shortName(key)} to ${shortName(type)}` : `list of ${shortName(type)}`;
-  return group(name, typeName, repeat(draft.items, (item) => item, row), add);
+  return group(
+    name,
+    typeName,
+    repeat(draft.items, (item) => item, row),
+    add,
+  );
 }
 
 /** @param {Draft} message @param {Field[]} all @param {string} name @param {Level} level */
@@ -130,7 +158,8 @@ function oneof(message, all, name, level) {
 function fields(message, type, level) {
   const all = level.schema.messages[type.name];
   return all.map((field) => {
-    if (field.oneof) return all.find((first) => first.oneof === field.oneof) === field ? oneof(message, all, field.oneof, level) : "";
+    if (field.oneof)
+      return all.find((first) => first.oneof === field.oneof) === field ? oneof(message, all, field.oneof, level) : "";
     if (isList(field)) return list(fieldOf(message, field.name), field, level);
     if (field.label === "implicit") return value(field.name, fieldOf(message, field.name), field.type, level);
     return optional(message, field, level);
@@ -141,5 +170,7 @@ function fields(message, type, level) {
 export function requestControls(draft, type, schema) {
   const level = { schema, depth: 0 };
   if (type.kind !== "message") return value("request", draft, type, level);
-  return schema.messages[type.name].length === 0 ? html`<p class="faint">The request has no fields.</p>` : fields(draft, type, level);
+  return schema.messages[type.name].length === 0
+    ? html`<p class="faint">The request has no fields.</p>`
+    : fields(draft, type, level);
 }

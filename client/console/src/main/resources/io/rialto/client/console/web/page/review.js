@@ -74,7 +74,9 @@ const caution = (text) => text && html`<p class="caution">${text}</p>`;
 export function pendingReview(review) {
   const { side, pending, logIndex } = review;
   const left = secondsLeft(pending);
-  const isListed = pendingOf(side).some(({ order, expiresAt }) => order === pending.order && expiresAt === pending.expiresAt);
+  const isListed = pendingOf(side).some(
+    ({ order, expiresAt }) => order === pending.order && expiresAt === pending.expiresAt,
+  );
   const isKnown = state.logIndex >= logIndex;
   const isOver = left === 0 || (isKnown && !isListed);
   const isOff = isOver || !isAddressable(side, pending);

@@ -60,13 +60,22 @@ const base64 = (blob) =>
 /** @param {Record<number, string>} decisions */
 function question(decisions) {
   const all = Object.entries(decisions);
-  const lines = (/** @type {string} */ wanted) => all.filter(([, decision]) => decision === wanted).map(([line]) => Number(line));
+  const lines = (/** @type {string} */ wanted) =>
+    all.filter(([, decision]) => decision === wanted).map(([line]) => Number(line));
   const same = Object.fromEntries(all.filter(([, decision]) => ![NEW, SKIP, ""].includes(decision)));
-  return { file: draft.file, seed: draft.plan?.seed, same, new: lines(NEW), skip: lines(SKIP), publicLogins: draft.publicLogins };
+  return {
+    file: draft.file,
+    seed: draft.plan?.seed,
+    same,
+    new: lines(NEW),
+    skip: lines(SKIP),
+    publicLogins: draft.publicLogins,
+  };
 }
 
 /** @param {unknown} failure */
-const reasonOf = (failure) => (failure instanceof Refused ? failure.message : "The cluster does not answer. Try again.");
+const reasonOf = (failure) =>
+  failure instanceof Refused ? failure.message : "The cluster does not answer. Try again.";
 
 /** The decisions change only together with the plan that follows from them. @param {Record<number, string>} decisions */
 async function preview(decisions) {
@@ -108,7 +117,10 @@ async function send(asked) {
     const answer = await ask("import-roster", asked).catch((failure) =>
       failure instanceof Refused
         ? { message: failure.message }
-        : { message: "The cluster does not answer. Some students may be imported, and Import does the rest.", mayRetry: true },
+        : {
+            message: "The cluster does not answer. Some students may be imported, and Import does the rest.",
+            mayRetry: true,
+          },
     );
     if (!answer.mayRetry || attempt === ATTEMPTS_MAX) return answer;
     await new Promise((done) => setTimeout(done, AGAIN_MILLIS));
@@ -118,11 +130,15 @@ async function send(asked) {
 /** @param {Plan} plan */
 async function importRoster({ rows, counts }) {
   update({ activity: "Importing…", fault: "" });
-  const agreed = Object.fromEntries(rows.filter(({ status }) => ["new", "changed"].includes(status)).map(({ line, user }) => [line, user]));
+  const agreed = Object.fromEntries(
+    rows.filter(({ status }) => ["new", "changed"].includes(status)).map(({ line, user }) => [line, user]),
+  );
   const { name, reason, message } = await send({ ...question(draft.decisions), agreed });
   if (name === "OK") {
     update(EMPTY);
-    tell(`Imported: ${whole(counts.new)} new, ${whole(counts.changed)} changed.${counts.new > 0 ? " Next, make their login cards." : ""}`);
+    tell(
+      `Imported: ${whole(counts.new)} new, ${whole(counts.changed)} changed.${counts.new > 0 ? " Next, make their login cards." : ""}`,
+    );
   } else if (reason === "PREVIEW_OUTDATED") {
     await preview(draft.decisions);
     update({ fault: draft.fault || "The users have changed since the preview. Check it again, then import." });
@@ -135,8 +151,14 @@ async function importRoster({ rows, counts }) {
 /** @param {Row} row */
 function decisionField({ line, candidates }) {
   const decision = draft.decisions[line];
-  const decide = (/** @type {Event} */ event) => preview({ ...draft.decisions, [line]: /** @type {HTMLSelectElement} */ (event.target).value });
-  const choices = [["", "Decide…"], ...candidates.map(({ user }) => [user, `This is ${user}`]), [NEW, NEW], [SKIP, SKIP]];
+  const decide = (/** @type {Event} */ event) =>
+    preview({ ...draft.decisions, [line]: /** @type {HTMLSelectElement} */ (event.target).value });
+  const choices = [
+    ["", "Decide…"],
+    ...candidates.map(({ user }) => [user, `This is ${user}`]),
+    [NEW, NEW],
+    [SKIP, SKIP],
+  ];
   return html`<select aria-label="Decision for line ${line}" ?disabled=${draft.activity !== ""} @change=${decide}>
     ${choices.map(([value, text]) => html`<option value=${value} .selected=${live(value === decision)}>${text}</option>`)}
   </select>`;
@@ -159,22 +181,34 @@ function decideAll(rows) {
   /** @param {string} text @param {Row[]} some @param {(row: Row) => string} decision */
   const button = (text, some, decision) =>
     some.length > 1
-      ? action(text, () => preview({ ...draft.decisions, ...Object.fromEntries(some.map((row) => [row.line, decision(row)])) }), { isOff: draft.activity !== "" })
+      ? action(
+          text,
+          () => preview({ ...draft.decisions, ...Object.fromEntries(some.map((row) => [row.line, decision(row)])) }),
+          { isOff: draft.activity !== "" },
+        )
       : "";
   return html`${button(`Accept ${whole(plain.length)} single matches`, plain, ({ candidates }) => candidates[0].user)}
   ${button(`Add ${whole(open.length)} as new`, open, () => NEW)}`;
 }
 
 /** @param {Row} row @returns {number} what needs attention is first */
-const urgency = ({ line, status, remarks }) => (line in draft.decisions ? 0 : status === "changed" || remarks.length > 0 ? 1 : status === "new" ? 2 : 3);
+const urgency = ({ line, status, remarks }) =>
+  line in draft.decisions ? 0 : status === "changed" || remarks.length > 0 ? 1 : status === "new" ? 2 : 3;
 
 /** @param {Plan} plan */
 function previewOf(plan) {
   const { notes, counts, rows } = plan;
   const writes = counts.new + counts.changed;
   const shown = [...rows].sort((one, other) => urgency(one) - urgency(other)).slice(0, draft.rowsShown);
-  const totals = Object.keys(WORDS).flatMap((status) => (counts[status] > 0 ? [`${whole(counts[status])} ${WORDS[status]}`] : []));
-  const next = counts.undecided > 0 ? "Decide the first rows, then import." : writes > 0 ? "Nothing is imported yet." : "There is nothing to import.";
+  const totals = Object.keys(WORDS).flatMap((status) =>
+    counts[status] > 0 ? [`${whole(counts[status])} ${WORDS[status]}`] : [],
+  );
+  const next =
+    counts.undecided > 0
+      ? "Decide the first rows, then import."
+      : writes > 0
+        ? "Nothing is imported yet."
+        : "There is nothing to import.";
   return html`<p id="roster-summary"><b>${totals.join(", ")}.</b> ${next}</p>
     <p class="note">${notes.join(" ")}</p>
     <div class="scrolling" tabindex="0">

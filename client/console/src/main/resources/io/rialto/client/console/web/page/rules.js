@@ -21,7 +21,10 @@ import { droppedStocks } from "./warnings.js";
 
 const ACTIONS_SHOWN = 20;
 const POLL_MILLIS = 2_000;
-const REASONS = new Map([["administrator", "by an administrator"], ["split", "split in progress"]]);
+const REASONS = new Map([
+  ["administrator", "by an administrator"],
+  ["split", "split in progress"],
+]);
 const FINAL = html`<p class="caution">This cannot be undone.</p>`;
 
 /** The client ids of actions whose outcome is unknown: entering one again must not run it twice. @type {Map<string, string>} */
@@ -33,7 +36,9 @@ const counted = (count, noun) => `${count} ${noun}${Number(count) === 1 ? "" : "
 /** @param {Action} begun */
 function title({ type, user, symbol, newShares, oldShares, priceCents }) {
   if (type === "reset") return `Reset of ${user}`;
-  return type === "split" ? `Split of ${symbol}, ${newShares}:${oldShares}` : `Settlement of ${symbol} at ${MONEY.write(priceCents)}`;
+  return type === "split"
+    ? `Split of ${symbol}, ${newShares}:${oldShares}`
+    : `Settlement of ${symbol} at ${MONEY.write(priceCents)}`;
 }
 
 /** @param {UnhaltedMove} move */
@@ -42,7 +47,9 @@ const boughtAfter = ({ timeMillis, fromPriceCents, toPriceCents }) =>
 
 /** @param {UnhaltedMove | undefined} move */
 const splitWarning = (move) =>
-  move ? html`<p class="caution">${boughtAfter(move)} If that move was this split, cancel: their shares are new ones already.</p>` : "";
+  move
+    ? html`<p class="caution">${boughtAfter(move)} If that move was this split, cancel: their shares are new ones already.</p>`
+    : "";
 
 /**
  * @template {"SplitSymbol" | "SettleSymbol" | "ResetAccount"} M
@@ -54,8 +61,13 @@ async function begin(method, user, request) {
   const key = JSON.stringify([method, user, request]);
   const clientId = unsettled.get(key) ?? newRequestId();
   unsettled.set(key, clientId);
-  const answer = await call(method, user, { ...request, clientId }, ORIGIN, ({ action: begun }) =>
-    `${title(begun)}: accepted.${begun.boughtAfterMove ? ` ${boughtAfter(begun.boughtAfterMove)}` : ""}`,
+  const answer = await call(
+    method,
+    user,
+    { ...request, clientId },
+    ORIGIN,
+    ({ action: begun }) =>
+      `${title(begun)}: accepted.${begun.boughtAfterMove ? ` ${boughtAfter(begun.boughtAfterMove)}` : ""}`,
   );
   if (answer?.kind === "done" || answer?.kind === "rejected") unsettled.delete(key);
   return answer?.kind === "done";
@@ -73,8 +85,21 @@ async function split({ symbol, ratio, price }) {
       Holders get <strong>${counted(newShares, "new share")} for ${counted(oldShares, "old share")}</strong>.
       ${newShares % oldShares === 0 ? "" : fractions} Open orders in ${symbol} are canceled.
     </p>${splitWarning(move)}${FINAL}`;
-  if (!(await confirmed(`Split ${symbol} ${newShares}:${oldShares}?`, body, move ? "That move was no split: split" : "Split"))) return false;
-  return begin("SplitSymbol", actor(), { symbol, newShares, oldShares, priceCents, ...(move && { moveWasNoSplit: true }) });
+  if (
+    !(await confirmed(
+      `Split ${symbol} ${newShares}:${oldShares}?`,
+      body,
+      move ? "That move was no split: split" : "Split",
+    ))
+  )
+    return false;
+  return begin("SplitSymbol", actor(), {
+    symbol,
+    newShares,
+    oldShares,
+    priceCents,
+    ...(move && { moveWasNoSplit: true }),
+  });
 }
 
 /** @type {Step} */
@@ -96,7 +121,8 @@ async function reset(fields) {
 
 /** @type {Step} */
 async function halt({ symbol }) {
-  if (!(await confirmed(`Halt ${symbol}?`, "Until you resume it, nothing fills and new orders are rejected.", "Halt"))) return false;
+  if (!(await confirmed(`Halt ${symbol}?`, "Until you resume it, nothing fills and new orders are rejected.", "Halt")))
+    return false;
   return (await call("HaltSymbol", actor(), { symbol }, ORIGIN, () => `${symbol} is halted.`))?.kind === "done";
 }
 
@@ -105,7 +131,8 @@ async function resume({ symbol, reason, toPriceCents }) {
   tell("");
   const body = html`<p>Open orders can fill again.</p>
     ${reason === "move" ? html`<p class="caution">This accepts the price of ${MONEY.write(toPriceCents)}. If the stock has split, enter the split instead.</p>` : ""}`;
-  if (await confirmed(`Resume ${symbol}?`, body, "Resume")) await call("ResumeSymbol", actor(), { symbol }, ORIGIN, () => `${symbol} trades again.`);
+  if (await confirmed(`Resume ${symbol}?`, body, "Resume"))
+    await call("ResumeSymbol", actor(), { symbol }, ORIGIN, () => `${symbol} trades again.`);
 }
 
 /** @param {string} name @param {string} verb @param {Step} step @param {unknown[]} fields */
@@ -150,7 +177,13 @@ async function enterSplit(symbol) {
 
 /** @param {Halt[]} halted @param {(symbol: string) => unknown} otherAction */
 export const haltTable = (halted, otherAction = () => "") =>
-  table(["Symbol", "Reason", "Since", "#Actions"], halted, ({ symbol }) => symbol, (each) => haltRow(each, otherAction(each.symbol)), "No symbol is halted.");
+  table(
+    ["Symbol", "Reason", "Since", "#Actions"],
+    halted,
+    ({ symbol }) => symbol,
+    (each) => haltRow(each, otherAction(each.symbol)),
+    "No symbol is halted.",
+  );
 
 /** @param {Halt} halted @param {unknown} otherAction */
 function haltRow(halted, otherAction) {
@@ -158,7 +191,9 @@ function haltRow(halted, otherAction) {
   const isOff = actionId !== "";
   return [
     symbol,
-    reason === "move" ? `${MONEY.write(fromPriceCents)} → ${MONEY.write(toPriceCents)}` : (REASONS.get(reason) ?? reason),
+    reason === "move"
+      ? `${MONEY.write(fromPriceCents)} → ${MONEY.write(toPriceCents)}`
+      : (REASONS.get(reason) ?? reason),
     when(Number(sinceMillis)),
     html`${reason === "delisted" ? "" : action("Split", () => enterSplit(symbol), { isOff, label: `Split ${symbol}` })}
     ${action("Resume", () => resume(halted), { isOff, label: `Resume ${symbol}` })} ${otherAction}`,
@@ -174,7 +209,11 @@ function dropped() {
     action("Settle", () => prepare("settle", symbol, "price"), { label: `Settle ${symbol}` }),
   ];
   if (stocks.length === 0) return "";
-  return panel("halts dropped", "Dropped by the price source", table(["Symbol", "Last price", "As of", "#Actions"], stocks, ({ symbol }) => symbol, row, ""));
+  return panel(
+    "halts dropped",
+    "Dropped by the price source",
+    table(["Symbol", "Last price", "As of", "#Actions"], stocks, ({ symbol }) => symbol, row, ""),
+  );
 }
 
 /** @param {Action} begun */
@@ -210,7 +249,13 @@ export function rulesTab() {
     ${panel(
       "latest-actions",
       "Latest actions",
-      table(["Action", "Time", "Effect", "#Status"], value?.actions ?? [], ({ id }) => id, actionRow, value ? "No splits, settlements or resets yet." : fault || "Loading…"),
+      table(
+        ["Action", "Time", "Effect", "#Status"],
+        value?.actions ?? [],
+        ({ id }) => id,
+        actionRow,
+        value ? "No splits, settlements or resets yet." : fault || "Loading…",
+      ),
     )}
   `);
 }

@@ -10,10 +10,15 @@ import { state } from "./state.js";
 
 const WINNERS_NAMED_MAX = 2;
 const ORDINALS = new Intl.PluralRules("en", { type: "ordinal" });
-const ENDINGS = new Map([["one", "st"], ["two", "nd"], ["few", "rd"]]);
+const ENDINGS = new Map([
+  ["one", "st"],
+  ["two", "nd"],
+  ["few", "rd"],
+]);
 
 /** @param {string} id @param {string} name @param {string} figure */
-const score = (id, name, figure, note = "") => html`<div id=${id}><dt>${name}</dt> <dd>${figure} <small>${note}</small></dd></div>`;
+const score = (id, name, figure, note = "") =>
+  html`<div id=${id}><dt>${name}</dt> <dd>${figure} <small>${note}</small></dd></div>`;
 
 /** @param {string} user @param {RankingPage} page */
 function place(user, page) {
@@ -21,7 +26,8 @@ function place(user, page) {
   const rank = hasOpened() ? Number(standingIn(user, page)?.rank ?? 0) : 0;
   const kind = page.closing ? "Final rank" : hasClosed() ? "Provisional rank" : "Rank";
   const name = user === state.who?.user ? `Your ${kind.toLowerCase()}` : kind;
-  if (rank > 0) return score("place", name, `${whole(rank)}${ENDINGS.get(ORDINALS.select(rank)) ?? "th"}`, `of ${whole(total)}`);
+  if (rank > 0)
+    return score("place", name, `${whole(rank)}${ENDINGS.get(ORDINALS.select(rank)) ?? "th"}`, `of ${whole(total)}`);
   if (!hasOpened() || state.who?.role !== "trader") return score("place", "Traders", whole(total));
   return score("place", name, "–", total > SHOWN_MAX ? `not in the first ${whole(SHOWN_MAX)}` : "not ranked");
 }
@@ -30,12 +36,19 @@ function place(user, page) {
 function winners({ accounts }) {
   const names = accounts.filter(({ rank }) => rank === "1").map(({ portfolio }) => portfolio.user);
   if (names.length === 0) return "";
-  return score("winner", names.length === 1 ? "Winner" : "Winners", names.slice(0, WINNERS_NAMED_MAX).join(", "), names.length > WINNERS_NAMED_MAX ? "and others" : "");
+  return score(
+    "winner",
+    names.length === 1 ? "Winner" : "Winners",
+    names.slice(0, WINNERS_NAMED_MAX).join(", "),
+    names.length > WINNERS_NAMED_MAX ? "and others" : "",
+  );
 }
 
 function time() {
   if (!hasOpened()) return score("time-left", "Trading opens in", period(opens() - now()));
-  return closes() > 0 ? score("time-left", "Time left", period(closes() - now())) : score("time-left", "Trading is", "open");
+  return closes() > 0
+    ? score("time-left", "Time left", period(closes() - now()))
+    : score("time-left", "Trading is", "open");
 }
 
 /** @param {RankingPage | null} page */

@@ -62,7 +62,10 @@ const outcome = (badge, text, more = "") =>
 function answerView({ kind, name, detail, message, logIndex, reply, warning }, method, schema) {
   if (kind === "done") {
     const caution = warning ? html`<p class="caution">${warning}</p>` : "";
-    return outcome("done", logIndex ? `at log index ${whole(logIndex)}` : "", [caution, replyView(reply, method.reply, schema)]);
+    return outcome("done", logIndex ? `at log index ${whole(logIndex)}` : "", [
+      caution,
+      replyView(reply, method.reply, schema),
+    ]);
   }
   const text = message.replace(`${name}: `, "");
   if (kind !== "rejected") return outcome("failed", method.isQuery ? text : `Nothing was applied: ${text}`);
@@ -75,9 +78,11 @@ function answerView({ kind, name, detail, message, logIndex, reply, warning }, m
         <div><dt>reason</dt><dd><samp id="reason">${detail || name}</samp></dd></div>
         <div><dt>message</dt><dd><samp>${text}</samp></dd></div>
       </dl></div>
-      ${needsSignature
-        ? html`<p class="caution">This method needs a signature, and the console has no key. Its source sends it with the SDK's <code>Commands.fact</code>.</p>`
-        : ""}`,
+      ${
+        needsSignature
+          ? html`<p class="caution">This method needs a signature, and the console has no key. Its source sends it with the SDK's <code>Commands.fact</code>.</p>`
+          : ""
+      }`,
   );
 }
 
@@ -86,14 +91,19 @@ async function sendQuery(method, request, schema) {
   try {
     return answerView(await ask("method", { method: method.name, request }), method, schema);
   } catch (failure) {
-    return outcome("failed", failure instanceof Refused ? failure.message : "The console or the cluster does not answer. Try again.");
+    return outcome(
+      "failed",
+      failure instanceof Refused ? failure.message : "The console or the cluster does not answer. Try again.",
+    );
   }
 }
 
 /** Every attempt has the same request id and the same request, whatever is typed meanwhile. @param {Method} method @param {unknown} request @param {Schema} schema */
 async function sendCommand(method, request, schema) {
   const question = { method: method.name, user: actingUser(), request, requestId: newRequestId() };
-  const answer = await deliver({ user: state.person }, originOf(method), question.requestId, () => ask("method", question));
+  const answer = await deliver({ user: state.person }, originOf(method), question.requestId, () =>
+    ask("method", question),
+  );
   return answer ? answerView(answer, method, schema) : outcome("no reply", latest(originOf(method))?.trouble ?? "");
 }
 
@@ -168,8 +178,16 @@ export function service() {
   return html`<div class="admin service">
     <nav class="panel" aria-label="Methods">
       <h2>${serviceName()} <small>${schema.digest && `jar ${schema.digest.slice(0, 12)}`}</small></h2>
-      ${methodLinks("Commands", schema.methods.filter(({ isQuery }) => !isQuery), chosen)}
-      ${methodLinks("Queries", schema.methods.filter(({ isQuery }) => isQuery), chosen)}
+      ${methodLinks(
+        "Commands",
+        schema.methods.filter(({ isQuery }) => !isQuery),
+        chosen,
+      )}
+      ${methodLinks(
+        "Queries",
+        schema.methods.filter(({ isQuery }) => isQuery),
+        chosen,
+      )}
     </nav>
     ${chosen ? methodPanels(chosen, schema) : missingMethod(named)}
   </div>`;

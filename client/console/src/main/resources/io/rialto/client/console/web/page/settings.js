@@ -80,7 +80,11 @@ const oneOf = (...choices) => ({ write: String, read: String, choices });
 const NAME = { isRequired: false, lengthMax: 80, write: String, read: String };
 
 /** Empty for none. @type {Format} */
-const LIMIT = { isRequired: false, write: (value) => (value === "0" ? "" : value), read: (typed) => PERCENT.read(typed || "0") };
+const LIMIT = {
+  isRequired: false,
+  write: (value) => (value === "0" ? "" : value),
+  read: (typed) => PERCENT.read(typed || "0"),
+};
 
 /** Its field, label, format and hint. @typedef {[keyof Rules, string, Format, string]} Setting */
 
@@ -111,7 +115,8 @@ const ADVANCED = [
 ];
 
 /** @param {Format} format @param {string} value */
-const shown = (format, value) => (format === MOMENT ? format.write(value).replace("T", " ") : format.write(value)) || "none";
+const shown = (format, value) =>
+  (format === MOMENT ? format.write(value).replace("T", " ") : format.write(value)) || "none";
 
 /** The name under which the audit log has a call for the whole cluster. */
 export const actor = () => state.who?.user || "admin";
@@ -129,7 +134,9 @@ async function save(event, current) {
       // A time is shown without its seconds, which must survive a change of another rule.
       if (after === before || typed[name] === write(before)) continue;
       request[name] = after;
-      lines.push(html`<div><dt>${label}</dt><dd>${shown(format, before)} → <strong>${shown(format, after)}</strong></dd></div>`);
+      lines.push(
+        html`<div><dt>${label}</dt><dd>${shown(format, before)} → <strong>${shown(format, after)}</strong></dd></div>`,
+      );
     } catch (failure) {
       tell(`${label}: ${/** @type {Error} */ (failure).message}`);
       return;

@@ -70,16 +70,21 @@ const nameForm = (current) =>
 /** @param {Record<string, string>} typed @param {Rules} current */
 function termsRequest(typed, current) {
   // A time is shown without its seconds, which must survive a change of the cash.
-  const moment = (/** @type {"opensMillis" | "closesMillis"} */ name) => (typed[name] === MOMENT.write(current[name]) ? current[name] : MOMENT.read(typed[name]));
+  const moment = (/** @type {"opensMillis" | "closesMillis"} */ name) =>
+    typed[name] === MOMENT.write(current[name]) ? current[name] : MOMENT.read(typed[name]);
   const [opensMillis, closesMillis] = [moment("opensMillis"), moment("closesMillis")];
-  if (Number(closesMillis) <= Math.max(now(), Number(opensMillis))) throw new Error("The close must be in the future, and after the open.");
+  if (Number(closesMillis) <= Math.max(now(), Number(opensMillis)))
+    throw new Error("The close must be in the future, and after the open.");
   const startingCashCents = MONEY.read(typed.startingCash);
   if (startingCashCents === "0") throw new Error("Students need some starting cash.");
   const positionLimitPercent = Number(/^(\d{0,4}) ?%?$/u.exec(typed.limit)?.[1] ?? Number.NaN);
-  if (!(positionLimitPercent <= LIMIT_PERCENT_MAX)) throw new Error("The limit for one stock is a whole number up to 1,000, or empty.");
+  if (!(positionLimitPercent <= LIMIT_PERCENT_MAX))
+    throw new Error("The limit for one stock is a whole number up to 1,000, or empty.");
   const wanted = { opensMillis, closesMillis, startingCashCents, positionLimitPercent };
   // Only what differs, so that another administrator's change stays.
-  return Object.fromEntries(Object.entries(wanted).filter(([name, value]) => value !== current[/** @type {keyof Rules} */ (name)]));
+  return Object.fromEntries(
+    Object.entries(wanted).filter(([name, value]) => value !== current[/** @type {keyof Rules} */ (name)]),
+  );
 }
 
 /** @param {unknown} input @param {string} hint */
@@ -100,11 +105,13 @@ function termsForm(current, { traders }) {
         field("Limit for one stock, %", "limit", { value: String(limit), placeholder: "no limit", isRequired: false }),
         `Of the starting cash. We suggest ${SUGGESTED_LIMIT_PERCENT}, so that nobody bets it all on one stock; empty for no limit`,
       )}
-      ${traders === 0
-        ? ""
-        : html`<p class="caution wide">
+      ${
+        traders === 0
+          ? ""
+          : html`<p class="caution wide">
             A new starting cash does not reach accounts that exist already. To give it to them, reset everybody on <a href="#class">the Class tab</a>.
-          </p>`}`,
+          </p>`
+      }`,
   );
 }
 
@@ -128,7 +135,10 @@ function steps(current, known) {
       isDone: logins.length > 0,
       // Whoever has typed root's password can do so again.
       isOptional: !cameByLink(),
-      body: () => (logins.length === 0 ? ownLoginForm() : html`<p class="note">Next time, log in as ${logins.join(" or ")}, with that login’s password.</p>`),
+      body: () =>
+        logins.length === 0
+          ? ownLoginForm()
+          : html`<p class="note">Next time, log in as ${logins.join(" or ")}, with that login’s password.</p>`,
     },
   ];
 }

@@ -26,7 +26,8 @@ export function showMore() {
   change({});
 }
 
-export const seesRanking = () => ["viewer", "administrator"].includes(state.who?.role ?? "") || rules()?.ranking === "everyone";
+export const seesRanking = () =>
+  ["viewer", "administrator"].includes(state.who?.role ?? "") || rules()?.ranking === "everyone";
 
 /** @returns {{ page: import("./call-types.js").ClosingPage | null, isLoading: boolean }} with what it waits for; no page until it has begun */
 export function finalClosing() {
@@ -55,7 +56,8 @@ export const shownRanking = (everyMillis = SELDOM_MILLIS) => pollRanking("rankin
 
 /** Looks among the first 1,000. @param {string} user @param {RankingPage} page */
 export function standingIn(user, page) {
-  const find = (/** @type {RankingPage | null} */ within) => within?.accounts.find((account) => account.portfolio.user === user);
+  const find = (/** @type {RankingPage | null} */ within) =>
+    within?.accounts.find((account) => account.portfolio.user === user);
   const hasMore = user !== "" && page.accounts.length < Number(page.total);
   return find(page) ?? (hasMore ? find(pollRanking("long ranking", SHOWN_MAX, SELDOM_MILLIS).value) : undefined);
 }

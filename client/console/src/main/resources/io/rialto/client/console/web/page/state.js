@@ -52,7 +52,15 @@
  */
 
 /** @type {Ticket} */
-export const NEW_TICKET = { side: "BUY", type: "market", unit: "shares", symbol: "", quantity: "", limit: "", expiry: "Never" };
+export const NEW_TICKET = {
+  side: "BUY",
+  type: "market",
+  unit: "shares",
+  symbol: "",
+  quantity: "",
+  limit: "",
+  expiry: "Never",
+};
 
 export const state = {
   /** The last minute, the latest last. @type {Frame[]} */
@@ -174,7 +182,10 @@ export function submitted(event) {
   event.preventDefault();
   const form = /** @type {HTMLFormElement} */ (event.target);
   return Object.fromEntries(
-    [...new FormData(form)].map(([name, value]) => [name, /password/iu.test(name) ? String(value) : String(value).trim()]),
+    [...new FormData(form)].map(([name, value]) => [
+      name,
+      /password/iu.test(name) ? String(value) : String(value).trim(),
+    ]),
   );
 }
 

@@ -20,7 +20,11 @@ import { isAdministrator, isTrading, state } from "./state.js";
 const POLL_MILLIS = 10_000;
 
 /** Their limits are those of StudentDetails. @type {["name" | "number" | "group", string, number][]} */
-const DETAILS = [["name", "Name", 100], ["number", "Student number", 40], ["group", "Group", 40]];
+const DETAILS = [
+  ["name", "Name", 100],
+  ["number", "Student number", 40],
+  ["group", "Group", 40],
+];
 
 export const hasClassList = () => isTrading() && isAdministrator() && state.who?.isClosed === true;
 
@@ -46,16 +50,17 @@ export function withRealName(user) {
 }
 
 /** @param {Student[]} students @returns {string[]} with "" if somebody has none */
-export const groupsOf = (students) => [...new Set(students.map(({ group }) => group))].sort(new Intl.Collator("en", { numeric: true }).compare);
+export const groupsOf = (students) =>
+  [...new Set(students.map(({ group }) => group))].sort(new Intl.Collator("en", { numeric: true }).compare);
 
 /** @param {Record<string, unknown>} values @param {string[]} groups @param {string} fault */
 const detailFields = (values, groups, fault) =>
   html`${DETAILS.map(
-      ([name, label, lengthMax]) =>
-        html`<label class="field">${label}
+    ([name, label, lengthMax]) =>
+      html`<label class="field">${label}
           <input name=${name} dir="auto" autocomplete="off" spellcheck="false" maxlength=${lengthMax} list=${name === "group" ? "groups" : ""} .value=${values[name]}>
         </label>`,
-    )}
+  )}
     <datalist id="groups">${groups.filter(Boolean).map((group) => html`<option value=${group}></option>`)}</datalist>
     ${fault && html`<p class="caution">${fault}</p>`}`;
 
@@ -83,7 +88,11 @@ export async function editStudent(student, groups, values = student, fault = "")
   tell("");
   const typed = await confirmed(`Edit ${student.user}`, detailFields(values, groups, fault), "Save");
   if (typed === null) return;
-  const changes = Object.fromEntries(DETAILS.map(([name]) => [name, typed[name]]).filter(([name, text]) => text !== student[/** @type {keyof Student} */ (name)]));
+  const changes = Object.fromEntries(
+    DETAILS.map(([name]) => [name, typed[name]]).filter(
+      ([name, text]) => text !== student[/** @type {keyof Student} */ (name)],
+    ),
+  );
   if (Object.keys(changes).length === 0) return;
   const refusal = await save(student.user, changes);
   if (refusal === "") tell(`${student.user} is saved.`);

@@ -22,7 +22,9 @@ export function table(columns, items, keyOf, cellsOf, whenEmpty) {
         keyOf,
         (item) => html`<tr>
           ${cellsOf(item).map((cell, i) =>
-            i === 0 ? html`<th scope="row">${cell}</th>` : html`<td class=${kinds[i]} data-heading=${names[i]}>${cell}</td>`,
+            i === 0
+              ? html`<th scope="row">${cell}</th>`
+              : html`<td class=${kinds[i]} data-heading=${names[i]}>${cell}</td>`,
           )}
         </tr>`,
       )}

@@ -36,9 +36,14 @@ const awaitsPhase = () => isTrader() && (state.frames.length === 0 || awaitsRule
 
 /** It has another address after the close, so that a bookmark of Trade leads to the final ranking. */
 const accountTab = () =>
-  isTrader() && hasClosed() ? { view: "portfolio", name: "Portfolio", show: trade } : { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade };
+  isTrader() && hasClosed()
+    ? { view: "portfolio", name: "Portfolio", show: trade }
+    : { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade };
 
-const serviceTab = () => (isAnonymous() ? { view: "service", name: "Log in", show: logIn } : { view: "service", name: serviceName(), show: service });
+const serviceTab = () =>
+  isAnonymous()
+    ? { view: "service", name: "Log in", show: logIn }
+    : { view: "service", name: serviceName(), show: service };
 
 /** @returns {(View & { name: string })[]} */
 export const tabs = () =>
@@ -65,7 +70,8 @@ export function currentView() {
   if (asked) return asked;
   if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
   if (invitationInAddress() !== "" && who?.isClosed) return { view: "join", show: () => loggedInAlready("join") };
-  if (view === "card" && isTrading() && who?.isClosed && !isAnonymous()) return { view, show: () => loggedInAlready("use your card") };
+  if (view === "card" && isTrading() && who?.isClosed && !isAnonymous())
+    return { view, show: () => loggedInAlready("use your card") };
   if (isAnonymous()) return { view: firstView(), show: logIn };
   if (who?.isClosed && view === "password") return { view, show: changePassword };
   if (isCustom() && who !== null) return serviceTab();

@@ -44,7 +44,8 @@ const search = new CompanySearch("ticket-symbol", (symbol, isPicked) => {
 
 /** Whether the symbol needs no search: the user has picked it, or sells shares of it. @param {Ticket} ticket */
 const isChosen = ({ symbol, chosen, side }) =>
-  symbol === chosen || (side === "SELL" && (state.account?.holdings ?? []).some((held) => held.symbol === heldSpelling(symbol)));
+  symbol === chosen ||
+  (side === "SELL" && (state.account?.holdings ?? []).some((held) => held.symbol === heldSpelling(symbol)));
 
 /** @returns {string} the ticket's symbol; empty while it may be a name, or the beginning of one */
 export function settledSymbol() {
@@ -111,9 +112,15 @@ function priceFields({ type, side, expiry }) {
 
 /** The orders that reserve the shares which a sell lacks. @param {Ticket} ticket */
 function holders({ symbol }) {
-  const orders = allOpenOrders().filter((order) => order.reserves && order.side === "SELL" && order.symbol === heldSpelling(symbol));
+  const orders = allOpenOrders().filter(
+    (order) => order.reserves && order.side === "SELL" && order.symbol === heldSpelling(symbol),
+  );
   return html`<ul class="holders">
-    ${repeat(orders.slice(0, HOLDERS_MAX), ({ key }) => key, (order) => html`<li>Reserved by your ${order.name}. ${cancelButton(order)}</li>`)}
+    ${repeat(
+      orders.slice(0, HOLDERS_MAX),
+      ({ key }) => key,
+      (order) => html`<li>Reserved by your ${order.name}. ${cancelButton(order)}</li>`,
+    )}
   </ul>`;
 }
 
@@ -122,23 +129,38 @@ function form(order) {
   search.hold(order.symbol);
   const power = buyingPower(order, settledSymbol());
   // A name is no faulty symbol: Review asks which company it means.
-  const { fault, shares, total, basis, warnings } = estimate(search.mayBeName && !isChosen(order) ? { ...order, symbol: "" } : order, power);
+  const { fault, shares, total, basis, warnings } = estimate(
+    search.mayBeName && !isChosen(order) ? { ...order, symbol: "" } : order,
+    power,
+  );
   const isOff = fault !== "" || isSending("ticket");
   const all = order.side === "SELL" ? sellable(order) : 0;
   const count = shares === null || isInShares(order) ? "" : `${whole(shares)} ${shares === 1 ? "share" : "shares"} `;
   return html`<form name="ticket" @input=${edited} @submit=${once(review, isOff)}>
-    ${choice("side", "Side", [["BUY", "Buy"], ["SELL", "Sell"]])}
-    ${choice("type", "Order type", [["market", "Market"], ["limit", "Limit"], ["stop", "Stop"]])}
+    ${choice("side", "Side", [
+      ["BUY", "Buy"],
+      ["SELL", "Sell"],
+    ])}
+    ${choice("type", "Order type", [
+      ["market", "Market"],
+      ["limit", "Limit"],
+      ["stop", "Stop"],
+    ])}
     ${symbolField()}
     <div class="pair">
       ${field("quantity", isInShares(order) ? "Shares" : "Amount in USD")}
-      ${choice("unit", "Quantity in", [["shares", "Shares"], ["amount", "USD"]])}
+      ${choice("unit", "Quantity in", [
+        ["shares", "Shares"],
+        ["amount", "USD"],
+      ])}
     </div>
-    ${all === 0
-      ? ""
-      : html`<button type="button" class="plain" @click=${() => fillTicket({ unit: "shares", quantity: String(all) })}>
+    ${
+      all === 0
+        ? ""
+        : html`<button type="button" class="plain" @click=${() => fillTicket({ unit: "shares", quantity: String(all) })}>
           Sell all ${whole(all)}
-        </button>`}
+        </button>`
+    }
     ${order.type === "market" ? "" : priceFields(order)}
     <dl class="lines">
       ${order.side === "BUY" ? html`<div><dt>Buying power</dt><dd>${money(state.account?.available ?? "0")}</dd></div>` : ""}
@@ -173,5 +195,12 @@ async function review() {
   forget("ticket");
   const { fault, shares, limit } = estimate(order, buyingPower(order, symbol));
   if (fault !== "" || shares === null) return;
-  showReview({ side, symbol, type, shares, limit, expiresMillis: type === "market" ? 0 : EXPIRIES[order.expiry](Math.round(logTime())) });
+  showReview({
+    side,
+    symbol,
+    type,
+    shares,
+    limit,
+    expiresMillis: type === "market" ? 0 : EXPIRIES[order.expiry](Math.round(logTime())),
+  });
 }

@@ -8,7 +8,9 @@ const twoDigits = (figure) => String(figure).padStart(2, "0");
 /** Today's, in the browser's time zone. @param {number} hour */
 function localOffset(hour) {
   const west = new Date(new Date().setHours(hour)).getTimezoneOffset();
-  return west === 0 ? "Z" : `${west > 0 ? "-" : "+"}${twoDigits(Math.floor(Math.abs(west) / 60))}:${twoDigits(Math.abs(west) % 60)}`;
+  return west === 0
+    ? "Z"
+    : `${west > 0 ? "-" : "+"}${twoDigits(Math.floor(Math.abs(west) / 60))}:${twoDigits(Math.abs(west) % 60)}`;
 }
 
 /** Throws for bad input, and for 4:30, which may mean either half of the day. @param {string} typed @returns {string} as Rules.daily_closing */

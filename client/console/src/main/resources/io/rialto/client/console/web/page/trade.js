@@ -40,20 +40,28 @@ export function trade() {
 /** Buy in the Market can come before there is an account. */
 function begunOrder() {
   const { symbol } = state.ticket;
-  return symbol && html`<p class="next begun">To buy ${remembered(symbol)?.name || symbol}, first enter any name for your account and click Open.</p>`;
+  return (
+    symbol &&
+    html`<p class="next begun">To buy ${remembered(symbol)?.name || symbol}, first enter any name for your account and click Open.</p>`
+  );
 }
 
 function chooser() {
   if (!seesAllAccounts()) return "";
   const fault = userFault(state.typed.whose?.person ?? "");
-  const hint = state.person === "" && !state.who?.isClosed ? "Authentication is disabled: a new name opens a new account." : "";
+  const hint =
+    state.person === "" && !state.who?.isClosed ? "Authentication is disabled: a new name opens a new account." : "";
   return html`<form name="whose" class="inline" @input=${typing} @change=${chooseAccount} @submit=${chooseAccount}>
     <label>Account <input name="person" autocomplete="off" spellcheck="false" .value=${state.person} required></label>
     <button>Open</button>
     <button type="button" @click=${findAccounts}>Search</button>
     <span class=${fault ? "fault" : "faint"} role="status">${fault || hint}</span>
     <span class="found" role="status">
-      ${repeat(found, (user) => user, (user) => html`<a href="#trade/${encodeURIComponent(user)}">${user}</a> `)} ${state.said.found ?? ""}
+      ${repeat(
+        found,
+        (user) => user,
+        (user) => html`<a href="#trade/${encodeURIComponent(user)}">${user}</a> `,
+      )} ${state.said.found ?? ""}
     </span>
   </form>`;
 }
@@ -96,7 +104,8 @@ function screen() {
 }
 
 /** Any account is ranked, so a contest's page must not lead those who run it to open one. */
-const isStaffWithoutAccount = () => isContest() && state.account === null && state.person === state.who?.user && state.who.role !== "trader";
+const isStaffWithoutAccount = () =>
+  isContest() && state.account === null && state.person === state.who?.user && state.who.role !== "trader";
 
 const staffNote = () =>
   html`<section class="panel staff" aria-label="Account">
@@ -122,7 +131,12 @@ function summary() {
 function isUnused() {
   const { account } = state;
   if (!isContest() || hasClosed() || isAdministrator() || !mayTrade() || account === null) return false;
-  return account.holdings.length === 0 && cents(account.cash) > 0 && allOpenOrders().length === 0 && Number(portfolio().value?.profitCents ?? 0) === 0;
+  return (
+    account.holdings.length === 0 &&
+    cents(account.cash) > 0 &&
+    allOpenOrders().length === 0 &&
+    Number(portfolio().value?.profitCents ?? 0) === 0
+  );
 }
 
 function firstStep() {
@@ -169,7 +183,8 @@ function sections() {
   </div>`;
 }
 
-const mayDeposit = () => mayTrade() && (state.who?.role === "administrator" || (rules()?.deposits === "anyone" && !hasClosed()));
+const mayDeposit = () =>
+  mayTrade() && (state.who?.role === "administrator" || (rules()?.deposits === "anyone" && !hasClosed()));
 
 function deposit() {
   return html`<form name="add" @submit=${once(sendDeposit)}>

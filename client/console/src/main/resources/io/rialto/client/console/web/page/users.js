@@ -44,7 +44,8 @@ let search = "";
 const load = () => ask("users", { search });
 
 /** @param {string} user */
-const issueCode = (user) => apply("reset-code", { user }, ({ code }) => `Reset code of ${user}, valid for one hour: ${code}`);
+const issueCode = (user) =>
+  apply("reset-code", { user }, ({ code }) => `Reset code of ${user}, valid for one hour: ${code}`);
 
 async function add() {
   const body = html`${field("Name", "user")} <small>${NAME_RULE}</small> ${select("Role", "role", ROLES, "trader")}`;
@@ -53,7 +54,11 @@ async function add() {
   });
   if (fields === null) return;
   const { user, role } = fields;
-  await apply("put-user", { user, role, isNew: true }, () => `${user} is added, and needs a reset code to set a password.`);
+  await apply(
+    "put-user",
+    { user, role, isNew: true },
+    () => `${user} is added, and needs a reset code to set a password.`,
+  );
 }
 
 /** Sends only what was changed: the row may be out of date. @param {User} entry */
@@ -80,7 +85,8 @@ function find(event) {
 /** @param {User} entry */
 function row(entry) {
   const { user, role, isPremium, isDisabled, hasPassword, lastUsed } = entry;
-  const seen = lastUsed === 0 ? "logged out" : `seen ${age((state.frames.at(-1)?.timeMillis ?? lastUsed) - lastUsed)} ago`;
+  const seen =
+    lastUsed === 0 ? "logged out" : `seen ${age((state.frames.at(-1)?.timeMillis ?? lastUsed) - lastUsed)} ago`;
   const status = hasPassword ? seen : "no password";
   return [
     isTrading() ? html`<a href="#trade/${encodeURIComponent(user)}">${user}</a>` : user,
@@ -96,8 +102,12 @@ function row(entry) {
 function tierForm({ tier, history, commandsPerSecond, burst, quotesPerMinute }) {
   const save = (/** @type {SubmitEvent} */ event) =>
     apply("set-tier", { ...submitted(event), isPremium: tier === "premium" }, () => `The ${tier} tier is saved.`);
-  const limit = (/** @type {string} */ label, /** @type {string} */ name, /** @type {string | number} */ value, placeholder = "unlimited") =>
-    field(label, name, { value: String(value || ""), placeholder, isRequired: false });
+  const limit = (
+    /** @type {string} */ label,
+    /** @type {string} */ name,
+    /** @type {string | number} */ value,
+    placeholder = "unlimited",
+  ) => field(label, name, { value: String(value || ""), placeholder, isRequired: false });
   return html`<h3>${tier === "premium" ? "Premium" : "Free"}</h3>
     <form name=${tier} class="form-row" aria-label="The ${tier} tier" @submit=${once(save)}>
       ${limit("History", "history", history)} ${limit("Commands/s", "commandsPerSecond", commandsPerSecond)}

@@ -21,8 +21,12 @@ import { shownRanking, valueHistory } from "./standings.js";
 function comparedClosing(values, now) {
   const ofRanking = isContest() ? shownRanking().value?.baselineClosingMillis : undefined;
   const isOlder = (/** @type {Portfolio} */ then) =>
-    Number(now.priceTimeMillis) === 0 || (Number(then.priceTimeMillis) < Number(now.priceTimeMillis) && then.profitCents !== now.profitCents);
-  return values.find(({ timeMillis }) => timeMillis === ofRanking) ?? values.filter((value) => isOlder(value.portfolio)).at(-1);
+    Number(now.priceTimeMillis) === 0 ||
+    (Number(then.priceTimeMillis) < Number(now.priceTimeMillis) && then.profitCents !== now.profitCents);
+  return (
+    values.find(({ timeMillis }) => timeMillis === ofRanking) ??
+    values.filter((value) => isOlder(value.portfolio)).at(-1)
+  );
 }
 
 /** A deposit is no gain, so the change is that of the profit. @param {ClosingValue[]} values @param {Portfolio | null} now */
@@ -37,13 +41,15 @@ function headline(values, now) {
 export function valueChart() {
   const now = hasClosed() ? null : portfolio().value;
   // The history is read less often than the portfolio, so it can be from before a reset.
-  const isShown = (/** @type {Portfolio} */ then) => then.valueCents !== undefined && (!now || then.resets === now.resets);
+  const isShown = (/** @type {Portfolio} */ then) =>
+    then.valueCents !== undefined && (!now || then.resets === now.resets);
   const values = (valueHistory().value?.values ?? []).filter((value) => isShown(value.portfolio));
   const last = values.at(-1);
   if (!last) return "";
   /** @type {[number, number][]} */
   const points = values.map((value) => [Number(value.timeMillis), Number(value.portfolio.valueCents)]);
-  if (now?.valueCents !== undefined && logTime() > Number(last.timeMillis)) points.push([logTime(), Number(now.valueCents)]);
+  if (now?.valueCents !== undefined && logTime() > Number(last.timeMillis))
+    points.push([logTime(), Number(now.valueCents)]);
   const deposits = (now ?? last.portfolio).netDepositsCents;
   const baseline = deposits === undefined ? undefined : Number(deposits);
   const count = `${values.length} ${values.length === 1 ? "closing" : "closings"}${points.length > values.length ? " and now" : ""}`;

@@ -23,13 +23,17 @@ export function fillEstimate(waitedMillis, delayMillis, intervalMillis, waitsFor
   if (leftMillis < -ORDINARY_WAIT_MILLIS) return "";
   if (leftMillis >= 1.5 * MINUTE_MILLIS) return `fills in about ${Math.round(leftMillis / MINUTE_MILLIS)} minutes`;
   if (waitsForBudget) return "fills in a minute or two";
-  return leftMillis > MINUTE_MILLIS / 2 || intervalMillis > MINUTE_MILLIS / 2 ? "fills in about a minute" : "fills in under a minute";
+  return leftMillis > MINUTE_MILLIS / 2 || intervalMillis > MINUTE_MILLIS / 2
+    ? "fills in about a minute"
+    : "fills in under a minute";
 }
 
 /** @param {string} symbol @param {number} waitedMillis @returns {string} what a QUOTE without an answer waits for */
 export function lookupWait(symbol, waitedMillis) {
   if (waitedMillis < LOOKUP_EXPLAINED_MILLIS) return `Getting the price of ${symbol}…`;
   const perMinute = state.frames.at(-1)?.prices?.perMinute;
-  const why = perMinute ? `The price source allows only ${perMinute} requests a minute for everybody, so lookups take turns.` : "It has not arrived yet.";
+  const why = perMinute
+    ? `The price source allows only ${perMinute} requests a minute for everybody, so lookups take turns.`
+    : "It has not arrived yet.";
   return `Waiting for the price of ${symbol}. ${why}`;
 }

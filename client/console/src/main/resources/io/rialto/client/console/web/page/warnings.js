@@ -42,8 +42,13 @@ export function droppedStocks() {
 /** @param {string} reason @param {PriceWarning[]} stocks */
 function group(reason, stocks) {
   const title = REASONS.get(reason) ?? reason;
-  const dated = (/** @type {string} */ millis) => (["stale", "unconfirmed"].includes(reason) ? ` on ${moment(millis)}` : "");
-  const names = stocks.map(({ symbol, priceCents, priceTimeMillis }) => (priceCents ? `${symbol} (${dollars(priceCents)}${dated(priceTimeMillis)})` : symbol)).join(", ");
+  const dated = (/** @type {string} */ millis) =>
+    ["stale", "unconfirmed"].includes(reason) ? ` on ${moment(millis)}` : "";
+  const names = stocks
+    .map(({ symbol, priceCents, priceTimeMillis }) =>
+      priceCents ? `${symbol} (${dollars(priceCents)}${dated(priceTimeMillis)})` : symbol,
+    )
+    .join(", ");
   return stocks.length > UNFOLDED_MAX
     ? html`<details><summary>${title}: ${whole(stocks.length)} stocks</summary>${names}</details>`
     : html`<p>${title}: ${names}</p>`;
@@ -62,7 +67,12 @@ export function priceWarnings({ warnings: all = [], warningsTotal, closing }) {
     : `held ${count === 1 ? "stock has" : "stocks have"} no current price`;
   return html`<details id="warnings" class=${doubted ? "caution" : "next"} ?open=${isAdministrator()}>
     <summary>${whole(count)} ${headline}</summary>
-    ${reasons.map((reason) => group(reason, warnings.filter((warning) => warning.reason === reason)))}
+    ${reasons.map((reason) =>
+      group(
+        reason,
+        warnings.filter((warning) => warning.reason === reason),
+      ),
+    )}
     ${total > warnings.length ? html`<p>The first ${whole(warnings.length)} are named.</p>` : ""}
   </details>`;
 }

@@ -93,7 +93,9 @@ function row(symbol, isRemovable) {
   // A split makes the last price void.
   const isVoid = portfolio().value?.positions.some((held) => held.symbol === symbol && held.priceCents === undefined);
   const last = isVoid ? undefined : newestPrice(symbol);
-  const note = last ? (logTime() - last.time < OLD_PRICE_MILLIS && dayPercent(last)) || priceTime(symbol, last.time) : "no price yet";
+  const note = last
+    ? (logTime() - last.time < OLD_PRICE_MILLIS && dayPercent(last)) || priceTime(symbol, last.time)
+    : "no price yet";
   return html`<li>
     <span class="stock">${symbolButton(symbol)} ${haltTag(symbol)} ${companyName(symbol)}</span>
     <span class="number">${last ? dollars(last.cents) : "–"}<small>${note}</small></span>
@@ -115,7 +117,11 @@ export function watchlist() {
       ${submit("Add")}
     </form>
     <p class="fault" role="status">${state.said.quote ?? ""}</p>
-    <ul class="watched">${repeat(symbols, (symbol) => symbol, (symbol) => row(symbol, !owned.includes(symbol)))}</ul>
+    <ul class="watched">${repeat(
+      symbols,
+      (symbol) => symbol,
+      (symbol) => row(symbol, !owned.includes(symbol)),
+    )}</ul>
     ${outcomes("quote", true)}
   </section>`;
 }
