@@ -44,9 +44,7 @@ class Cluster:
 def started(directory: Path, *options: str) -> Iterator[Cluster]:
     """A cluster whose prices come at once; it is stopped at the end."""
     cluster = Cluster(directory)
-    is_custom = any(option.startswith("--machine") for option in options)
-    prices = [] if is_custom else ["--delay-scale=0"]
-    status = cluster.run("up", "--json", "--no-console", *prices, *options)
+    status = cluster.run("up", "--json", "--no-console", "--delay-scale", "0", *options)
     try:
         cluster.endpoints = [node["endpoint"] for node in json.loads(status)["nodes"]]
         yield cluster

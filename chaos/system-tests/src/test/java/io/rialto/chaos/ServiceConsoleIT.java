@@ -23,8 +23,6 @@ class ServiceConsoleIT {
   void anAdministratorAndAUserCallTheLockServiceOnAClusterWithoutPrices() throws Exception {
     try (Chromium chromium = Chromium.start()) {
       LinkedCheckout checkout = LinkedCheckout.make();
-      assertThat(checkout.run("rialto", "cluster", "up", "--machine=locks", "--seed=1").words())
-          .contains("--seed is for trading");
       String said =
           checkout.ok(
               "rialto",
@@ -33,6 +31,7 @@ class ServiceConsoleIT {
               "--machine=locks",
               "--cluster=" + checkout.path("cluster"),
               "--nodes=1",
+              "--delay-scale=0",
               "--secure",
               "--json");
       try {

@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
       "Starts a local cluster in the background. Starts a quote simulator, a quote"
           + " proxy and the nodes, makes them the current cluster, and returns when a leader"
           + " responds. With a custom state machine it starts no simulator and no proxy, and"
-          + " refuses their options.",
+          + " ignores their options.",
       "A stopped cluster is restarted with its data, even if its cluster.json is missing. A moved directory keeps its settings, and a copy becomes a separate cluster."
     },
     exitCodeList = {
@@ -254,9 +254,6 @@ final class ClusterUpVerb extends ClusterSubcommand {
       Programs programs = Programs.below(Checkout.root());
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
-      if (machine.path().isPresent()) {
-        PriceChoice.refuseAll(spec.commandLine().getParseResult());
-      }
       prices.checkIfComplete(programs, contest.isAsked(), seed != null);
       Optional<Relocation.Kind> stated = relocation.stated();
       listen.choose(place(), contest.namesPublicUrl());
@@ -279,9 +276,7 @@ final class ClusterUpVerb extends ClusterSubcommand {
         KnownClusters.remember(cluster.directory());
         contest.begin(cluster, hasSeedOrMachine);
         listen.begin(cluster);
-        if (!cluster.needsPrices()) {
-          PriceChoice.refuseAll(spec.commandLine().getParseResult());
-        } else if (machine.path().isEmpty()) {
+        if (cluster.needsPrices() && machine.path().isEmpty()) {
           prices.applyTo(cluster, programs, simulator, progress);
         }
         prepare(new HealthPorts(cluster.directory()));

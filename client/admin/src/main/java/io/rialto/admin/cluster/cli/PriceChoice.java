@@ -20,20 +20,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code cluster up} that it passes on to the quote proxy, and remembers. */
 final class PriceChoice {
-
-  /** Those of {@code cluster up} itself for the simulator and the proxy. */
-  private static final Set<String> OTHER_OPTIONS = Set.of("--delay-scale", "--seed", "--policy");
 
   @Option(
       names = PriceSettings.SOURCE,
@@ -83,17 +77,6 @@ final class PriceChoice {
   /** The next start may have another working directory. */
   private static String stored(Object value) {
     return (value instanceof Path file ? file.toAbsolutePath() : value).toString();
-  }
-
-  /** For a cluster with a custom state machine, where they would be ignored. */
-  static void refuseAll(ParseResult given) {
-    for (OptionSpec option : given.matchedOptions()) {
-      String name = option.longestName();
-      if (name.startsWith(PriceSettings.SOURCE) || OTHER_OPTIONS.contains(name)) {
-        throw new IllegalArgumentException(
-            name + " is for trading: a cluster with a custom state machine has no prices");
-      }
-    }
   }
 
   /** With a source the options are complete, and can be checked before any cluster is laid out. */
