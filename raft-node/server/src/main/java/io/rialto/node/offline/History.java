@@ -2,7 +2,6 @@ package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -13,6 +12,7 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.process.Reasons;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.statemachine.HostedMachine;

@@ -1,9 +1,9 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.trading.TradingReplies;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;

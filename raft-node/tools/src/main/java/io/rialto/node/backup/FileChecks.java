@@ -2,7 +2,7 @@ package io.rialto.node.backup;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import io.rialto.node.backup.source.LogFiles;
+import io.rialto.node.raft.ratis.LogFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.proto.cluster.BackupFile;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.archive.ArchiveStores;
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.StoreException;

@@ -2,7 +2,7 @@ package io.rialto.node.backup;
 
 import com.google.common.collect.Lists;
 import io.rialto.node.backup.BackupFolder.Records;
-import io.rialto.node.backup.source.LogFiles;
+import io.rialto.node.raft.ratis.LogFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.statemachine.Takeovers;
 import io.rialto.node.store.Directories;

@@ -1,6 +1,6 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.backup.source.LogFiles;
+import io.rialto.node.raft.ratis.LogFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupContents;

@@ -1,13 +1,13 @@
 package io.rialto.node.backup;
 
 import io.rialto.files.DurableFiles;
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Retention;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;

@@ -2,7 +2,6 @@ package io.rialto.node.backup;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.rialto.machine.plugin.RuleLimits;
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.directory.DataFile;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
@@ -17,6 +16,7 @@ import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.plugged.SchemaChanges;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.MachineState;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;

@@ -1,11 +1,11 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.backup.source.ReplayedState;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.NativeCode;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.apply.ReplayedState;
 import io.rialto.node.statemachine.HostedMachine;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;

@@ -126,16 +126,12 @@ public final class NodeBackups {
 
   /** A backup has been taken, of whichever node, or a scheduled one has failed. */
   public void taken(BackupMark mark) throws IOException {
-    host.keptLog().backedUp(mark, appliedIndex());
+    host.keptLog().backedUp(mark, host.lastAppliedIndex());
   }
 
   /** No more backups go to a folder. */
   public void forget(String folder) throws IOException {
-    host.keptLog().forget(folder, appliedIndex());
-  }
-
-  private long appliedIndex() {
-    return host.getLastAppliedTermIndex().getIndex();
+    host.keptLog().forget(folder, host.lastAppliedIndex());
   }
 
   /** For the other nodes. */

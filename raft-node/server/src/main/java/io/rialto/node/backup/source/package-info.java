@@ -1,5 +1,5 @@
 /**
- * Hands a checkpoint and the log to a backup, and replays both away from any node.
+ * Hands a checkpoint and the log to a backup.
  *
  * <p>Nothing here changes the state of a running node.
  */

@@ -486,6 +486,11 @@ public final class MachineHost extends BaseStateMachine
     return applied;
   }
 
+  /** Counts Ratis' own entries too. */
+  public long lastAppliedIndex() {
+    return getLastAppliedTermIndex().getIndex();
+  }
+
   public DivergenceDetector divergence() {
     return divergence;
   }

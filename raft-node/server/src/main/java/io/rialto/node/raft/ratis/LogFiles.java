@@ -1,7 +1,5 @@
-package io.rialto.node.backup.source;
+package io.rialto.node.raft.ratis;
 
-import io.rialto.node.raft.ratis.LogSegment;
-import io.rialto.node.raft.ratis.SegmentScan;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;

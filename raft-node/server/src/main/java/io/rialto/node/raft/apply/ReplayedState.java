@@ -1,11 +1,8 @@
-package io.rialto.node.backup.source;
+package io.rialto.node.raft.apply;
 
 import io.rialto.node.directory.DataFile;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.raft.apply.EntryDecoder;
-import io.rialto.node.raft.apply.HashHistory;
-import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.raft.ratis.SegmentScan;
 import io.rialto.node.raft.ratis.StoredReplica;
