@@ -61,8 +61,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +88,7 @@ class ContestPageTest {
       """
           .replace("NOW", Long.toString(NOW));
 
-  private static Chromium chromium;
+  @AutoClose private static Chromium chromium;
 
   private final List<String> complaints = new ArrayList<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -101,13 +101,6 @@ class ContestPageTest {
   @BeforeAll
   static void startBrowser() throws IOException {
     chromium = Chromium.start();
-  }
-
-  @AfterAll
-  static void stopBrowser() {
-    if (chromium != null) {
-      chromium.close();
-    }
   }
 
   @BeforeEach

@@ -31,8 +31,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,7 @@ class ServicePageTest {
       }
       """;
 
-  private static Chromium chromium;
+  @AutoClose private static Chromium chromium;
 
   private final List<String> errors = new ArrayList<>();
   private ScriptedNode node;
@@ -90,13 +90,6 @@ class ServicePageTest {
   @BeforeAll
   static void startBrowser() throws IOException {
     chromium = Chromium.start();
-  }
-
-  @AfterAll
-  static void stopBrowser() {
-    if (chromium != null) {
-      chromium.close();
-    }
   }
 
   @BeforeEach
