@@ -2,7 +2,6 @@ package io.rialto.node.raft.ratis.filter;
 
 import io.rialto.node.member.Membership;
 import io.rialto.node.member.OwnCluster;
-import io.rialto.node.raft.ratis.floor.FloorGossip;
 import io.rialto.ratis.PatchContext;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Keeps the Raft requests of another incarnation from Ratis and from {@link FloorGossip}. The
+ * Keeps the Raft requests of another incarnation from Ratis and from {@code FloorGossip}. The
  * sender gets an error instead of a reply, so neither side learns a term or counts the other. Each
  * request is stamped, because a node may learn its incarnation while a stream is open. Thread-safe.
  */
