@@ -56,6 +56,20 @@ class AuthenticationTest {
   }
 
   @Test
+  void theSchemeMayBeInLowerCase() throws Exception {
+    Metadata header = new Metadata();
+    header.put(Authentication.AUTHORIZATION, "bearer " + root.text());
+    SummaryReply reply =
+        leader
+            .futures()
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header))
+            .summary(SummaryRequest.newBuilder().setUser("alice").build())
+            .get();
+
+    assertThat(reply.getCode()).isEqualTo(ResultCode.OK);
+  }
+
+  @Test
   void aLeaderServesNoTokenFromBeyondItsLog() throws Exception {
     requireNotHeardOf(read(leader, fromBeyondTheLog()).get());
   }

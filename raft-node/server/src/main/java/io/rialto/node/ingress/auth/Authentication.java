@@ -130,12 +130,15 @@ public final class Authentication {
               call,
               (isOpen, failure) -> decide(null, failure == null && isOpen, call, headers, next));
     }
-    if (given.equals(SCHEME + SecretText.NO_LOGIN)) {
+    // HTTP's schemes are case-insensitive.
+    boolean hasScheme = given.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
+    String text = hasScheme ? given.substring(SCHEME.length()) : given;
+    if (hasScheme && text.equals(SecretText.NO_LOGIN)) {
       return refusals.refuse(call, Identity.NEEDS_LOGIN);
     }
     Token token;
     try {
-      token = Token.parse(given.startsWith(SCHEME) ? given.substring(SCHEME.length()) : given);
+      token = Token.parse(text);
     } catch (IllegalArgumentException e) {
       return refusals.refuse(
           call, Refusal.notLoggedIn("the token is malformed: " + e.getMessage()));
