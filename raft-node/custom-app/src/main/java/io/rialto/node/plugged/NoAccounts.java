@@ -58,9 +58,9 @@ record NoAccounts(StateReads reads) {
         request,
         SummaryReply.getDefaultInstance(),
         out,
-        (view, reader, send) -> {
+        (view, reader, sink) -> {
           Reads.require(reader.mayRead(user));
-          send.test(
+          sink.send(
               empty(view, ResultCode.UNKNOWN_USER).setMessage("there is no user " + user).build());
         });
   }
@@ -70,9 +70,9 @@ record NoAccounts(StateReads reads) {
         new Freshness(request.getConsistency(), request.getMinLogIndex()),
         SummaryReply.getDefaultInstance(),
         out,
-        (view, reader, send) -> {
+        (view, reader, sink) -> {
           Reads.require(reader.mayReadAll());
-          send.test(empty(view, ResultCode.OK).build());
+          sink.send(empty(view, ResultCode.OK).build());
         });
   }
 

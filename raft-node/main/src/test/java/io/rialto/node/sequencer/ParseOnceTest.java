@@ -2,10 +2,11 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.proto.trading.Command;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,20 +15,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParseOnceTest {
 
   /** An order whose bytes the test can overwrite after it was admitted. */
-  private record Order(byte[] original, byte[] shared, Waiting admitted) {
+  private record Order(ByteString original, ByteBuffer shared, Waiting admitted) {
     static Order admit(String clientId, String symbol) {
       Command.Builder order = SteppedLeader.order("alice", clientId, symbol).toBuilder();
       byte[] shared = order.getCall().getBody().toByteArray();
       order.getCallBuilder().setBody(UnsafeByteOperations.unsafeWrap(shared));
-      return new Order(shared.clone(), shared, SteppedLeader.request(order.build()));
+      return new Order(
+          ByteString.copyFrom(shared),
+          ByteBuffer.wrap(shared),
+          SteppedLeader.request(order.build()));
     }
 
     void garble() {
-      Arrays.fill(shared, (byte) 0xFF);
+      for (int i = 0; i < shared.capacity(); i++) {
+        shared.put(i, (byte) 0xFF);
+      }
     }
 
     void restore() {
-      System.arraycopy(original, 0, shared, 0, shared.length);
+      shared.put(0, original.toByteArray());
     }
   }
 

@@ -7,7 +7,6 @@ import io.rialto.node.access.Identity;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.Consistency;
-import java.util.function.Predicate;
 
 /**
  * Runs the reads of an application's own gRPC methods on the node's read threads, within their
@@ -29,9 +28,15 @@ public interface StateReads {
      * Sends the call's replies.
      *
      * @param reader as the view knows them
-     * @param send returns false if there is no use in going on
      */
-    void run(StateView view, Identity reader, Predicate<R> send);
+    void run(StateView view, Identity reader, Sink<R> sink);
+  }
+
+  /** Takes the replies of a read. */
+  @FunctionalInterface
+  interface Sink<R> {
+    /** Returns false if there is no use in going on. */
+    boolean send(R reply);
   }
 
   /**

@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -77,9 +76,9 @@ record TradingMethods(
         SummaryRequest.newBuilder().setUser(user).build(),
         SummaryReply.getDefaultInstance(),
         out,
-        (view, reader, send) -> {
+        (view, reader, sink) -> {
           Reads.require(reader.mayRead(user));
-          send.test(summaryOf(user, view));
+          sink.send(summaryOf(user, view));
         });
   }
 
@@ -116,14 +115,14 @@ record TradingMethods(
         new Freshness(request.getConsistency(), request.getMinLogIndex()),
         SummaryReply.getDefaultInstance(),
         out,
-        (view, reader, send) -> {
+        (view, reader, sink) -> {
           Reads.require(reader.mayReadAll());
-          sendSummaries(view, send);
+          sendSummaries(view, sink);
         });
   }
 
   /** Without any user, one reply still says which state was read. */
-  private static void sendSummaries(StateView view, Predicate<SummaryReply> send) {
+  private static void sendSummaries(StateView view, StateReads.Sink<SummaryReply> sink) {
     SummaryReply.Builder reply =
         Replies.readFrom(view, SummaryReply.newBuilder())
             .setCode(ResultCode.OK)
@@ -131,12 +130,12 @@ record TradingMethods(
     AccountReader.users(
         view,
         user ->
-            send.test(
+            sink.send(
                 reply
                     .setSummary(TradingReplies.summary(AccountReader.summary(view, user)))
                     .build()));
     if (!reply.hasSummary()) {
-      send.test(reply.build());
+      sink.send(reply.build());
     }
   }
 
@@ -152,10 +151,10 @@ record TradingMethods(
         request,
         LatestQuote.getDefaultInstance(),
         out,
-        (view, reader, send) -> {
+        (view, reader, sink) -> {
           Reads.require(reader.refusal());
           PriceHistory.of(view, request.getSymbol().toUpperCase(Locale.ROOT))
-              .forEach(quote -> send.test(TradingReplies.latestQuote(quote)));
+              .forEach(quote -> sink.send(TradingReplies.latestQuote(quote)));
         });
   }
 
